@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
 /// @param publicAddress `public-addr`; empty if it has none beside `cluster`
 /// @param translated whether the operator's address is on none of the machine's interfaces
 /// @param member whether the node is in a cluster already
-/// @param moved whether it is a member whose public address was another one
+/// @param moved whether it is a member whose cluster address or public address was another one
 public record NodeAddresses(
         String cluster,
         String site,
@@ -83,7 +83,9 @@ public record NodeAddresses(
                     open,
                     !addresses().isEmpty() && operators.isEmpty(),
                     member,
-                    member && !open.equals(before));
+                    member
+                            && !(open.equals(before)
+                                    && cluster.equals(present(facts, "advertise-addr"))));
         }
 
         private List<HostFacts.Address> addresses() {

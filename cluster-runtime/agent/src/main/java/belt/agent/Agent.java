@@ -27,6 +27,7 @@ import belt.api.SessionMessage.ManagerAddress;
 import belt.api.TaskMessage;
 import belt.api.TaskMessage.Assignments;
 import belt.api.VolumeMessage;
+import belt.core.RandomId;
 import belt.model.NodeDescription;
 import belt.model.ServiceSpec;
 import belt.model.TaskId;
@@ -76,6 +77,7 @@ public final class Agent implements AutoCloseable {
     private final StandbyLinks standby;
     private final Session session;
     private final LogSubscriptions logs;
+    private final String instance = RandomId.next();
     private final FileRequests requests = new FileRequests(this::send);
 
     /// @param node this node's identity
@@ -126,7 +128,10 @@ public final class Agent implements AutoCloseable {
 
     /// Restores the tasks of the journal, then starts connecting.
     public void start() {
-        tasks.resume();
+        tasks.restore();
+        if (listener.origin() == SessionMessage.Origin.ORIGINAL) {
+            tasks.proceed();
+        }
         claims.start();
         session.start();
     }
@@ -157,6 +162,11 @@ public final class Agent implements AutoCloseable {
     public void reconnect(String why) {
         standby.clear();
         session.reconnect(why);
+    }
+
+    /// Stops all tasks, and keeps their containers and data.
+    public void stopTasks() {
+        tasks.shutDown();
     }
 
     /// Stops and forgets all tasks: the node leaves the cluster.
@@ -212,12 +222,15 @@ public final class Agent implements AutoCloseable {
                     description.get(),
                     node.get().address(),
                     tasks.snapshot(),
-                    listener.subscriptions());
+                    listener.subscriptions(),
+                    instance,
+                    listener.origin());
         }
 
         @Override
         public void connected(SessionMessage.Welcome welcome) {
             claims.connected(welcome);
+            tasks.proceed();
             listener.connected(welcome);
             listener.roleWanted(welcome.role());
         }

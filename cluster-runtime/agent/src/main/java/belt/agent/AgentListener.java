@@ -36,4 +36,9 @@ public interface AgentListener {
     default Subscriptions subscriptions() {
         return Subscriptions.NONE;
     }
+
+    /// Whether this machine may act as the node. Only the original resumes its tasks without a session.
+    default SessionMessage.Origin origin() {
+        return SessionMessage.Origin.ORIGINAL;
+    }
 }

@@ -21,5 +21,11 @@ public sealed interface Message
     record Refusal(String code, String text) implements Message {
         /// The code for a renewal that the CA did not sign. Unlike the others it does not end a session.
         public static final String NOT_SIGNED = "not-signed";
+
+        /// The code for a greeting while another machine is proven to be running as the same node.
+        public static final String CLONE = "clone";
+
+        /// The code for a greeting from a machine that must wait for the original.
+        public static final String MOVED = "moved";
     }
 }

@@ -20,8 +20,19 @@ public sealed interface SessionMessage extends Message {
     /// @param api host:port of the Docker API; may be empty
     /// @param site the manager's site, in which these two addresses hold
     /// @param publicAddress at which other sites reach it; empty if it has none
+    /// @param raft its address in the Raft group, which stays the same when the manager moves; may be empty
     record ManagerAddress(
-            NodeId nodeId, String cluster, String api, String site, String publicAddress) {
+            NodeId nodeId,
+            String cluster,
+            String api,
+            String site,
+            String publicAddress,
+            String raft) {
+        public ManagerAddress(
+                NodeId nodeId, String cluster, String api, String site, String publicAddress) {
+            this(nodeId, cluster, api, site, publicAddress, "");
+        }
+
         /// A manager of the default site.
         public ManagerAddress(NodeId nodeId, String cluster, String api) {
             this(nodeId, cluster, api, "", "");
@@ -42,14 +53,27 @@ public sealed interface SessionMessage extends Message {
         }
     }
 
+    /// What a machine knows about its right to the node's identity.
+    enum Origin {
+        ORIGINAL,
+        /// The node's disk has started on other hardware, so the original machine may still exist.
+        MOVED,
+        /// The machine has run at the same time as the one that holds the node's session.
+        CLONE
+    }
+
     /// ↑ First message of a session: what the node is, and all tasks it knows.
+    ///
+    /// @param instance random for each run of beltd; empty from older versions
     record Hello(
             int oldest,
             int newest,
             NodeDescription description,
             String address,
             List<TaskUpdate> tasks,
-            Subscriptions subscriptions)
+            Subscriptions subscriptions,
+            String instance,
+            Origin origin)
             implements SessionMessage {
         public Hello {
             tasks = List.copyOf(tasks);
@@ -61,7 +85,15 @@ public sealed interface SessionMessage extends Message {
                 NodeDescription description,
                 String address,
                 List<TaskUpdate> tasks) {
-            this(oldest, newest, description, address, tasks, Subscriptions.NONE);
+            this(
+                    oldest,
+                    newest,
+                    description,
+                    address,
+                    tasks,
+                    Subscriptions.NONE,
+                    "",
+                    Origin.ORIGINAL);
         }
     }
 

@@ -255,6 +255,9 @@ final class LocalRuntime implements NodeHost {
                 .name("describe")
                 .start(() -> {
                     try {
+                        if (addresses.follow()) { // before the engine, which may be slow to answer
+                            onChange.run();
+                        }
                         boolean changed = describer.checkEngine(timeout);
                         if (number % WHOLE == 0) {
                             changed |= describer.refresh();

@@ -47,7 +47,7 @@ public final class ImageExchange implements AutoCloseable {
             Supplier<NodeIdentity> identity,
             EventLoops loops,
             StreamClient client,
-            String host,
+            Supplier<String> host,
             InetSocketAddress listen,
             Predicate<NodeId> isMember) {}
 
@@ -107,7 +107,7 @@ public final class ImageExchange implements AutoCloseable {
         if (!node.send()
                 .test(
                         new ImageMessage.ImageReport(
-                                node.host(),
+                                node.host().get(),
                                 server == null ? 0 : server.port(),
                                 held,
                                 fetching,

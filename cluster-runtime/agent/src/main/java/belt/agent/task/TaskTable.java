@@ -89,6 +89,22 @@ public final class TaskTable implements AutoCloseable {
 
     /// Restores the tasks of the journal, without contacting a manager.
     public void resume() {
+        restore();
+        proceed();
+    }
+
+    /// Lets the restored tasks continue. Has no effect on those that already do.
+    public void proceed() {
+        allRunners().forEach(TaskRunner::begin);
+    }
+
+    /// Stops all tasks without removing them.
+    public void shutDown() {
+        allRunners().forEach(TaskRunner::shutDown);
+    }
+
+    /// Reads the tasks of the journal, which wait for {@link #proceed}.
+    public void restore() {
         var resumed = new ArrayList<TaskRunner>();
         lock.lock();
         try {
@@ -103,7 +119,7 @@ public final class TaskTable implements AutoCloseable {
         } finally {
             lock.unlock();
         }
-        resumed.forEach(TaskRunner::begin);
+
         if (!resumed.isEmpty()) {
             LOG.info("restored {} tasks after restart", resumed.size());
         }

@@ -35,7 +35,8 @@ public final class ManagerDirectory {
                                             node.manager().clusterAddress(),
                                             node.manager().apiAddress(),
                                             node.description().site(),
-                                            node.description().publicAddress()));
+                                            node.description().publicAddress(),
+                                            node.manager().raftAddress()));
                         }
                     }
                     return found;

@@ -42,6 +42,12 @@ public final class HealthMonitor implements AutoCloseable {
     /// Writes to the store wait while a batch is processed.
     private static final int BATCH = 1_000;
 
+    /// A refused machine tries again every few seconds, so it is gone after this time.
+    private static final Duration CLONE_SILENCE = Duration.ofSeconds(45);
+
+    private record Clone(String address, Instant seen) {}
+
+    private final Map<NodeId, Clone> clones = new ConcurrentHashMap<>();
     private final Store store;
     private final Supplier<Map<NodeId, Boolean>> managers;
     private final Notifier notifier;
@@ -126,6 +132,16 @@ public final class HealthMonitor implements AutoCloseable {
         }
     }
 
+    /// Notes that a second machine has tried to connect as a node. Does not block.
+    public void refused(NodeId node, String address) {
+        if (clones.put(node, new Clone(address, clock.instant())) == null) {
+            LOG.warn(
+                    "refusing the machine at {}: it has a copy of the identity of node {}",
+                    address,
+                    node);
+        }
+    }
+
     /// The problems at this moment.
     public synchronized List<ClusterProblem> problems() {
         Instant now = clock.instant();
@@ -162,6 +178,9 @@ public final class HealthMonitor implements AutoCloseable {
             View view, Map<NodeId, Boolean> reachable, Instant now, Consumer<Condition> found) {
         warnings.keySet().removeIf(id -> view.node(id).isEmpty());
         var rules = new NodeRules(view, now, found);
+        clones.values().removeIf(each -> each.seen().plus(CLONE_SILENCE).isBefore(now));
+        clones.forEach((id, clone) ->
+                view.node(id).ifPresent(node -> rules.cloned(node, clone.address())));
         for (Node node : view.nodes()) {
             if (node.membership() == Membership.ACCEPTED) {
                 rules.check(

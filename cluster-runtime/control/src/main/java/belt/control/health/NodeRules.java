@@ -66,6 +66,22 @@ record NodeRules(View view, Instant now, Consumer<Condition> found) {
         warnings.forEach(warning -> Optional.ofNullable(condition(name, warning)).ifPresent(found));
     }
 
+    void cloned(Node node, String address) {
+        String name = node.description().hostname();
+        found.accept(
+                Condition.of(
+                                ProblemKind.NODE_CLONED,
+                                name,
+                                name,
+                                "the machine at "
+                                        + address
+                                        + " is a clone of node "
+                                        + name
+                                        + " and was refused")
+                        .withCommand("belt help node-identity")
+                        .after(Duration.ZERO));
+    }
+
     /// Null for a warning that {@link ServiceRules} evaluates.
     private @Nullable Condition condition(String node, NodeWarning warning) {
         return switch (warning) {

@@ -9,6 +9,7 @@ import belt.model.ManagerPeer;
 import belt.model.Node;
 import belt.model.NodeDescription;
 import belt.model.NodeId;
+import belt.model.NodeState;
 import belt.model.Role;
 import belt.model.dns.DnsSettings;
 import belt.model.route.Route;
@@ -113,11 +114,26 @@ public final class Roles implements AutoCloseable {
         if (old.isPresent()) {
             return old.get(); // it repeats the request, also after an upgrade
         }
+        ManagerPeer known = node.manager();
+        String member =
+                known != null && known.hasMoved()
+                        ? known.raftAddress()
+                        : request.message().raftAddress();
+        for (Node other : store.read(view -> List.copyOf(view.managers()))) {
+            ManagerPeer taken = other.manager();
+            if (taken != null
+                    && taken.hasMoved()
+                    && taken.raftAddress().equals(member)
+                    && !other.id().equals(node.id())) {
+                return member
+                        + " is the former address of manager "
+                        + other.description().hostname()
+                        + "; replace that manager first, or use another address";
+            }
+        }
         var peer =
                 new ManagerPeer(
-                        request.message().raftAddress(),
-                        request.message().clusterAddress(),
-                        request.message().apiAddress());
+                        member, request.message().clusterAddress(), request.message().apiAddress());
         try {
             membership.add(node.id(), peer.raftAddress());
             settle(new Action.SetNodeRole(node.id(), Role.MANAGER, peer));
@@ -204,10 +220,29 @@ public final class Roles implements AutoCloseable {
 
     private void reconcile() throws InterruptedException {
         try {
+            followAddresses();
             demote();
             evict();
         } catch (BeltException e) {
             LOG.warn("Raft membership change failed, retrying in {}: {}", RETRY, e.getMessage());
+        }
+    }
+
+    private void followAddresses() throws InterruptedException {
+        for (Node node : store.read(view -> List.copyOf(view.managers()))) {
+            ManagerPeer peer = node.manager();
+            String host = node.status().address();
+            if (peer != null
+                    && node.status().state() == NodeState.READY
+                    && !host.isEmpty()
+                    && !peer.clusterAddress().startsWith(host + ":")) {
+                LOG.info(
+                        "manager {} has moved from {} to {}",
+                        node.id(),
+                        peer.clusterAddress(),
+                        host);
+                settle(new Action.SetNodeRole(node.id(), Role.MANAGER, peer.movedTo(host)));
+            }
         }
     }
 

@@ -129,13 +129,14 @@ public final class DaemonNode implements LocalNode {
                             Standing.NotMember _ ->
                             false;
                 };
+        // With the ID, a command that removes a clone would remove the original node.
         return new Facts(
-                new NodeId(identity.nodeId()),
+                isClone() ? null : new NodeId(identity.nodeId()),
                 addresses.config().advertiseAddress(),
-                shown,
+                isClone() ? State.ERROR : shown,
                 manager,
                 state.error().isEmpty()
-                        ? node.worker().map(WorkerRole::certificateProblem).orElse("")
+                        ? node.worker().map(WorkerRole::problem).orElse("")
                         : state.error(),
                 managers);
     }
@@ -150,7 +151,7 @@ public final class DaemonNode implements LocalNode {
         }
         ManagerRole activeRole = node.manager().orElse(null);
         if (activeRole == null) {
-            return identity.get().role() == CertificateRole.MANAGER
+            return identity.get().role() == CertificateRole.MANAGER && !isClone()
                     ? new Standing.Starting()
                     : new Standing.Worker();
         }
@@ -169,6 +170,10 @@ public final class DaemonNode implements LocalNode {
                         new Standing.Following(
                                 activeRole.store(), resolved(leader.apiFrom(site()))))
                 .orElseGet(() -> new Standing.Leaderless(activeRole.store()));
+    }
+
+    private boolean isClone() {
+        return node.worker().filter(WorkerRole::isClone).isPresent();
     }
 
     private String site() {

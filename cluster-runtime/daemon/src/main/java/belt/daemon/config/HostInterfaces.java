@@ -4,6 +4,7 @@ import java.net.InetAddress;
 import java.net.NetworkInterface;
 import java.net.SocketException;
 import java.net.UnknownHostException;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -42,6 +43,34 @@ final class HostInterfaces implements OwnAddresses.Interfaces {
             return texts(Stream.of(InetAddress.getAllByName(name)));
         } catch (UnknownHostException _) {
             return List.of();
+        }
+    }
+
+    @Override
+    public List<OwnAddresses.Device> devices() {
+        try {
+            return NetworkInterface.networkInterfaces()
+                    .flatMap(each -> describe(each).stream())
+                    .toList();
+        } catch (SocketException _) {
+            return List.of();
+        }
+    }
+
+    private static Optional<OwnAddresses.Device> describe(NetworkInterface link) {
+        List<String> addresses = texts(link.inetAddresses());
+        try {
+            if (addresses.isEmpty() || link.isLoopback()) {
+                return Optional.empty();
+            }
+            byte[] mac = link.getHardwareAddress();
+            return Optional.of(
+                    new OwnAddresses.Device(
+                            link.getName(),
+                            mac == null ? "" : HexFormat.of().formatHex(mac),
+                            addresses));
+        } catch (SocketException _) {
+            return Optional.empty(); // the interface has just been removed
         }
     }
 

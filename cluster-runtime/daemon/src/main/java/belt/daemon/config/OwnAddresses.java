@@ -14,12 +14,16 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.snakeyaml.engine.v2.api.Dump;
 import org.snakeyaml.engine.v2.api.DumpSettings;
 
 /// The addresses by which other nodes reach this one. `beltd.yaml` names one; `swarm init` and `swarm join` may choose
-/// others for their membership, which are stored in `addresses.yaml` in the state folder.
+/// others for their membership, which are stored in `addresses.yaml` in the state folder. If an interface gets another address in
+/// place of one of these, the node follows it. The monitor of this object guards the changes.
 public final class OwnAddresses {
+    private static final Logger LOG = LoggerFactory.getLogger(OwnAddresses.class);
     private static final String ADVERTISE = "advertise-addr";
     private static final String DATA_PATH = "data-path-addr";
     private static final String PORT = "cluster-port";
@@ -28,12 +32,27 @@ public final class OwnAddresses {
     /// That of the largest jumbo frames; loopback claims more.
     private static final int MAX_MTU = 9216;
 
+    /// A network interface.
+    ///
+    /// @param mac empty if it has no hardware address
+    public record Device(String name, String mac, List<String> addresses) {
+        boolean has(String address) {
+            return Cidr.number(address).isPresent()
+                    && addresses.contains(InetAddress.ofLiteral(address).getHostAddress());
+        }
+    }
+
     /// This host's interfaces.
     public interface Interfaces {
         /// @return the addresses of the one with this name; empty if there is none
         Optional<List<String>> find(String name);
 
         boolean have(String address);
+
+        /// Those that have an address, except for loopback.
+        default List<Device> devices() {
+            return List.of();
+        }
 
         /// The MTU of the one that has an address; 0 if there is none.
         default int mtu(String address) {
@@ -56,7 +75,13 @@ public final class OwnAddresses {
     private final DaemonConfig configured;
     private final Interfaces interfaces;
     private final Choice usual;
+    private final AddressFollower follower;
+    private Choice selected;
+
+    /// The selected addresses, or their successors.
     private volatile Choice choice;
+
+    private volatile boolean moved;
 
     public OwnAddresses(DaemonConfig configured, Interfaces interfaces) {
         this.interfaces = interfaces;
@@ -64,7 +89,58 @@ public final class OwnAddresses {
                 configured.withAdvertiseAddress(
                         ofInterface(configured.advertiseAddress(), interfaces));
         this.usual = usual(this.configured.advertiseAddress(), interfaces);
-        this.choice = load();
+        this.follower = new AddressFollower(configured.stateDir().resolve("interfaces"));
+        this.selected = load();
+        this.choice = selected;
+        follow();
+    }
+
+    /// Compares the addresses with the interfaces.
+    ///
+    /// @return whether one has changed
+    public boolean follow() {
+        return follow(false);
+    }
+
+    private synchronized boolean follow(boolean accepted) {
+        moved =
+                follower.update(
+                        List.of(selected.advertise(), selected.dataPath()),
+                        interfaces.devices(),
+                        accepted);
+        Choice before = choice;
+        choice =
+                new Choice(
+                        follower.current(selected.advertise()),
+                        follower.current(selected.dataPath()),
+                        selected.port());
+        if (choice.equals(before)) {
+            return false;
+        }
+        LOG.warn(
+                "the node's address has changed: advertising {} instead of {}, with data path {}",
+                choice.advertise(),
+                before.advertise(),
+                choice.dataPath());
+        return true;
+    }
+
+    /// Whether the node's address and its network card have both been replaced.
+    public boolean isOnOtherHardware() {
+        return moved;
+    }
+
+    /// Makes the present network cards the node's own.
+    public void acceptHardware() {
+        if (moved) {
+            follow(true);
+        }
+    }
+
+    private synchronized void select(Choice wanted) {
+        selected = wanted;
+        choice = wanted;
+        follow(true);
     }
 
     public static OwnAddresses of(DaemonConfig config) {
@@ -169,7 +245,7 @@ public final class OwnAddresses {
             forget();
         } else {
             save(wanted);
-            choice = wanted;
+            select(wanted);
         }
     }
 
@@ -199,7 +275,7 @@ public final class OwnAddresses {
 
     /// Returns to the configured address.
     public void forget() {
-        choice = usual;
+        select(usual);
         try {
             Files.deleteIfExists(file());
         } catch (IOException e) {

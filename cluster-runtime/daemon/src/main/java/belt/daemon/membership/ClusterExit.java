@@ -40,7 +40,8 @@ public final class ClusterExit {
         try (var _ = membership.lock()) {
             endWork(nodeRoles.manager().isPresent());
             JoinOrder.remove(addresses.config());
-            if (folder.managerKeys().unlockKey() == null) { // a locked key is not left readable
+            // A locked key is not left readable, and a clone must not rejoin as the original.
+            if (folder.managerKeys().unlockKey() == null && !nodeRoles.isClone()) {
                 identity.find().ifPresent(folder::retire);
             }
             forget();
@@ -70,7 +71,9 @@ public final class ClusterExit {
         } else {
             runtime.leaveNetworks();
         }
-        runtime.releaseProjects();
+        if (!nodeRoles.isClone()) { // the original still runs them
+            runtime.releaseProjects();
+        }
     }
 
     /// Stops everything and removes the stored state. The caller holds the lock.

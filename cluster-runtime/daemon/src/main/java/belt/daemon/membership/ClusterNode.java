@@ -28,6 +28,7 @@ import org.slf4j.LoggerFactory;
 public final class ClusterNode implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterNode.class);
 
+    private final OwnAddresses addresses;
     private final NodeRuntime runtime;
     private final Consumer<BeltException> fatal;
     private final CurrentIdentity identity;
@@ -52,6 +53,7 @@ public final class ClusterNode implements AutoCloseable {
             EventLoops loops,
             InstantSource clock) {
         this.identity = identity;
+        this.addresses = addresses;
         this.runtime = runtime;
         this.fatal = fatal;
         this.membership = new Membership(identity);
@@ -135,6 +137,10 @@ public final class ClusterNode implements AutoCloseable {
 
     public MembershipResume stored() {
         return stored;
+    }
+
+    OwnAddresses addresses() {
+        return addresses;
     }
 
     IdentityChanges changes() {

@@ -249,13 +249,7 @@ public final class ClusterPortHandler implements StreamListener {
             case SessionMessage.Warnings(var warnings) ->
                     leader.health().reported(link.nodeId(), warnings);
             case SessionMessage.QueryReply reply -> leader.queries().received(link, reply);
-            case SessionMessage.Hello hello -> {
-                leader.queries().connected(link, hello.description().features());
-                leader.health().reported(link.nodeId(), List.of());
-                leader.surveys().connected(link);
-                leader.volumes().connected(link);
-                leader.dispatcher().received(link, message);
-            }
+            case SessionMessage.Hello hello -> leader.gate().greeted(link, hello);
             default -> leader.dispatcher().received(link, message);
         }
     }
@@ -271,6 +265,7 @@ public final class ClusterPortHandler implements StreamListener {
         StreamLink link = links.remove(stream);
         LeaderRole leader = leading.get();
         if (link != null && leader != null) {
+            leader.gate().disconnected(link);
             leader.dispatcher().disconnected(link);
             leader.images().disconnected(link);
             leader.surveys().disconnected(link);

@@ -58,6 +58,11 @@ final class IdentityChanges {
         });
     }
 
+    /// A clone must neither vote nor lead. It keeps its log.
+    void cloned() {
+        membership.changeLater(nodeRoles::stopManager);
+    }
+
     void raftRemoved() {
         membership.changeLater(() -> {
             LOG.info("node was removed from the Raft group");

@@ -2,6 +2,7 @@ package belt.daemon.membership;
 
 import belt.api.Message;
 import belt.api.RoleMessage;
+import belt.api.SessionMessage;
 import belt.control.ControlLoops;
 import belt.control.alert.HttpWebhookSender;
 import belt.control.alert.Notifier;
@@ -9,7 +10,9 @@ import belt.control.dispatcher.Dispatcher;
 import belt.control.dispatcher.DispatcherSettings;
 import belt.control.dispatcher.LogBroker;
 import belt.control.dispatcher.ManagerDirectory;
+import belt.control.dispatcher.NodeLink;
 import belt.control.dispatcher.QueryBroker;
+import belt.control.dispatcher.SessionGate;
 import belt.control.dispatcher.VolumeSurveys;
 import belt.control.dns.DnsKeeper;
 import belt.control.health.HealthMonitor;
@@ -30,6 +33,7 @@ import belt.model.ServiceId;
 import belt.store.Proposer;
 import belt.store.Store;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Optional;
 
 /// Everything that runs only on the leader, from gaining to losing leadership.
@@ -39,6 +43,9 @@ public final class LeaderRole implements AutoCloseable {
     private final Roles roles;
     private final LogBroker logs = new LogBroker();
     private final QueryBroker queries = new QueryBroker();
+    private final SessionGate gate =
+            new SessionGate(
+                    queries, this::admit, (node, address) -> health().refused(node, address));
     private final RaftMembership membership;
     private final NodeAttachments attachments;
     private final SpotDrain spot;
@@ -139,6 +146,17 @@ public final class LeaderRole implements AutoCloseable {
 
     public VolumeSurveys volumes() {
         return volumes;
+    }
+
+    SessionGate gate() {
+        return gate;
+    }
+
+    private void admit(NodeLink link, SessionMessage.Hello hello) {
+        health.reported(link.nodeId(), List.of());
+        surveys().connected(link);
+        volumes.connected(link);
+        dispatcher.received(link, hello);
     }
 
     public QueryBroker queries() {

@@ -66,7 +66,7 @@ public final class MembershipResume {
     private void resume(NodeIdentity found) throws InterruptedException {
         identity.replace(found);
         nodeRoles.startWorker(List.of());
-        if (found.role() == CertificateRole.MANAGER) {
+        if (found.role() == CertificateRole.MANAGER && !nodeRoles.isClone()) {
             resumeManager();
         }
         membership.set(LocalState.ACTIVE);

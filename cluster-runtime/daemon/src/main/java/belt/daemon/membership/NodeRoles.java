@@ -85,6 +85,10 @@ public final class NodeRoles implements AutoCloseable {
         return Optional.ofNullable(worker);
     }
 
+    boolean isClone() {
+        return worker().filter(WorkerRole::isClone).isPresent();
+    }
+
     public ManagerRole requireManager() {
         return manager()
                 .orElseThrow(() -> new BeltException.Bug("the manager role is not running"));

@@ -40,6 +40,7 @@ import belt.model.ManagerPeer;
 import belt.model.NodeId;
 import belt.model.Role;
 import belt.pki.Pem;
+import belt.pki.CertificateRole;
 import belt.raft.RaftStatus;
 import belt.transport.StreamClient;
 import java.io.IOException;
@@ -71,6 +72,7 @@ public final class WorkerRole implements AgentListener, AutoCloseable {
     private final Duration retryPause;
     private final SharedTimer timer = new SharedTimer();
     private final FileJournal journal;
+    private final MachineOrigin origin;
     private final Agent agent;
     private final AttachmentRequests attachments;
     private final CertificateRenewal renewal;
@@ -101,14 +103,12 @@ public final class WorkerRole implements AgentListener, AutoCloseable {
         this.runtime = runtime;
         this.retryPause = config.timers().roleRetry();
         this.journal = FileJournal.open(folder(config));
+        this.origin = new MachineOrigin(owner.addresses(), folder(config));
         var id = new NodeId(owner.identity().get().nodeId());
         this.attachments = new AttachmentRequests(this::send);
-        var node =
-                new LocalNode(
-                        id, runtime.hostname(), config.advertiseAddress(), runtime.platform());
         this.agent =
                 new Agent(
-                        () -> node,
+                        () -> new LocalNode(id, runtime.hostname(), address(), runtime.platform()),
                         () -> runtime.description().withShuttingDown(shuttingDown),
                         runtime.executor(id),
                         runtime.agentVolumes().orElse(null),
@@ -161,6 +161,7 @@ public final class WorkerRole implements AgentListener, AutoCloseable {
         var activeRole = new WorkerRole(config, owner, runtime, client, known, clock);
         runtime.images().ifPresent(images -> images.join(activeRole.membership(config, client)));
         activeRole.agent.start();
+        activeRole.planOwnAddress();
         activeRole.renewal.start();
         activeRole.certificates.start();
         activeRole.spot.ifPresent(SpotNotices::start);
@@ -179,9 +180,40 @@ public final class WorkerRole implements AgentListener, AutoCloseable {
                 owner.identity(),
                 owner.loops(),
                 client,
-                config.advertiseAddress(),
+                this::address,
                 new InetSocketAddress(config.builtIn().bindAddress(), ClusterPorts.IMAGES),
                 members::isMember);
+    }
+
+    private String address() {
+        return owner.addresses().config().advertiseAddress();
+    }
+
+    /// The delay lets a clone of the only manager reach the original first.
+    private void planOwnAddress() {
+        if (!closed
+                && owner.identity()
+                        .find()
+                        .filter(own -> own.role() == CertificateRole.MANAGER)
+                        .isPresent()) {
+            timer.after(retryPause.multipliedBy(2), this::suggestOwnAddress);
+        }
+    }
+
+    /// No other manager can tell a leader's agent that the leader has a new address.
+    private void suggestOwnAddress() {
+        if (agent.connected()) {
+            return;
+        }
+        owner.manager()
+                .filter(role ->
+                        role.leader().isPresent() && origin() == SessionMessage.Origin.ORIGINAL)
+                .map(role -> NodeAddresses.of(owner.addresses().config()).manager(role.self()))
+                .filter(own ->
+                        agent.managers().stream()
+                                .noneMatch(each -> each.cluster().equals(own.cluster())))
+                .ifPresent(own -> agent.suggest(List.of(own)));
+        planOwnAddress();
     }
 
     private Optional<ImageExchange> images() {
@@ -273,9 +305,19 @@ public final class WorkerRole implements AgentListener, AutoCloseable {
                                         Pem.digest(own.credentials().certificate()))));
     }
 
-    /// Why the node's certificate keeps it out of the cluster; empty if it does not.
-    public String certificateProblem() {
-        return certificates.problem();
+    /// What keeps the node out of the cluster; empty if nothing does.
+    public String problem() {
+        String own = origin.problem();
+        return own.isEmpty() ? certificates.problem() : own;
+    }
+
+    @Override
+    public SessionMessage.Origin origin() {
+        return origin.current();
+    }
+
+    public boolean isClone() {
+        return origin() == SessionMessage.Origin.CLONE;
     }
 
     // ---- the manager role ----
@@ -388,6 +430,7 @@ public final class WorkerRole implements AgentListener, AutoCloseable {
 
     @Override
     public void connected(SessionMessage.Welcome welcome) {
+        owner.addresses().acceptHardware();
         runtime.heartbeat(welcome.heartbeat());
         warnings.connected();
         members.connected();
@@ -401,6 +444,7 @@ public final class WorkerRole implements AgentListener, AutoCloseable {
 
     @Override
     public void disconnected(String why) {
+        planOwnAddress();
         attachments.disconnected();
         certificates.sessionChanged();
     }
@@ -471,7 +515,12 @@ public final class WorkerRole implements AgentListener, AutoCloseable {
                 }
             }
             case Message.Refusal(var code, var text) -> {
-                if (!renewal.refused(text)) {
+                if (code.equals(Message.Refusal.CLONE)) {
+                    if (origin.markClone()) {
+                        agent.stopTasks();
+                        owner.changes().cloned();
+                    }
+                } else if (!renewal.refused(text)) {
                     LOG.warn("leader refused a request: {} ({})", text, code);
                 }
             }

@@ -25,7 +25,9 @@ public enum ProblemKind {
     CERTIFICATE_EXPIRING,
     AUTOSCALER_STUCK,
     WEBHOOK_FAILING,
-    DNS_FAILING;
+    DNS_FAILING,
+    NODE_CLONED,
+    BACKUP_DRILL_FAILED;
 
     /// The name in the API, metrics and alerts, such as `node-down`.
     public String id() {

@@ -18,8 +18,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
-/// Tells nodes where the managers of other sites are. A cloud gives a machine another public address with each start; a node
+/// Tells nodes where the managers are. A cloud gives a machine another public address with each start; a node
 /// that knows only former ones, or was off meanwhile, cannot learn the new ones from the cluster.
 public final class ManagerNews {
 
@@ -42,7 +43,7 @@ public final class ManagerNews {
         this.parallel = parallel;
     }
 
-    /// Tells the members that were just provisioned, and all nodes if one of those is a manager with a new public address. A
+    /// Tells the members that were just provisioned, and all nodes if one of those is a manager with a new address. A
     /// node that cannot be told is reported.
     void after(List<Outcome<Provisioned>> outcomes) throws InterruptedException {
         Map<String, NodeAddresses> members = new HashMap<>();
@@ -53,14 +54,18 @@ public final class ManagerNews {
             }
         }
         ClusterSites sites = ClusterSites.of(cluster);
-        if (members.isEmpty() || !sites.several()) {
+        if (members.isEmpty()
+                || !(sites.several() || members.values().stream().anyMatch(NodeAddresses::moved))) {
             return;
         }
         List<Machine> running =
                 Nodes.all(cluster).stream()
                         .filter(each -> each.state() == MachineState.ACTIVE)
                         .toList();
-        List<ManagerPlace> managers = managers(sites, running);
+        List<ManagerPlace> managers =
+                managers(sites, running).stream()
+                        .map(each -> updated(each, members.get(each.name())))
+                        .toList();
         List<String> moved =
                 managers.stream()
                         .map(ManagerPlace::name)
@@ -70,9 +75,13 @@ public final class ManagerNews {
                 running.stream()
                         .filter(each -> !moved.isEmpty() || members.containsKey(each.name()))
                         .filter(each ->
-                                managers.stream()
-                                        .anyMatch(manager ->
-                                                !manager.site().equals(sites.network(each).site())))
+                                !moved.isEmpty()
+                                        || managers.stream()
+                                                .anyMatch(manager ->
+                                                        !manager.site()
+                                                                .equals(
+                                                                        sites.network(each)
+                                                                                .site())))
                         .toList();
         boolean allMoved = !moved.isEmpty() && moved.size() == managers.size();
         List<Machine> silent = tell(sites, managers, told, false);
@@ -83,6 +92,17 @@ public final class ManagerNews {
             provisioning.get().keepingVersions(true).provision(withoutApi);
             tell(sites, managers, withoutApi, true);
         }
+    }
+
+    /// The cluster may not have stored the new address yet.
+    private static ManagerPlace updated(ManagerPlace manager, @Nullable NodeAddresses provisioned) {
+        return provisioned == null || !provisioned.moved()
+                ? manager
+                : new ManagerPlace(
+                        manager.name(),
+                        manager.site(),
+                        provisioned.cluster(),
+                        manager.publicAddress());
     }
 
     /// Without a leader the machines are asked one by one what they are.

@@ -147,11 +147,43 @@ final class GenericProvider implements MachineProvider {
                 changed =
                         changed.with(login, Objects.requireNonNullElse(read.keyFile(), ""))
                                 .with(wanted);
+            } else if (read.addresses().containsKey(record.name())
+                    && options.find("address." + record.name()).isPresent()) {
+                changed =
+                        moved(
+                                changed,
+                                Objects.requireNonNull(read.addresses().get(record.name())),
+                                wanted,
+                                taken);
             }
             if (!changed.equals(record)) {
                 changed.write(folder().resolve(record.name()));
             }
         }
+    }
+
+    /// Follows a node to an address at which SSH answers. Its pinned host key shows whether it is the same server.
+    private GenericRecord moved(
+            GenericRecord record, Address address, MachineNetwork wanted, Set<Address> taken) {
+        Login known = record.login();
+        Login login =
+                Login.of(
+                        config().host(
+                                        address.host(),
+                                        known.user(),
+                                        address.withDefaultPort(known.address().port()).port()));
+        MachineNetwork network = record.network();
+        GenericRecord moved =
+                record.with(login, record.keyFile())
+                        .with(
+                                new MachineNetwork(
+                                        network.site(),
+                                        wanted.clusterAddress().isEmpty()
+                                                ? network.clusterAddress()
+                                                : wanted.clusterAddress(),
+                                        network.publicAddress()));
+        boolean free = login.address().equals(known.address()) || !taken.contains(login.address());
+        return free && look(moved).state() == MachineState.ACTIVE ? moved : record;
     }
 
     private static Optional<String> ignoredNetwork(GenericRecord record, MachineNetwork wanted) {
@@ -181,7 +213,7 @@ final class GenericProvider implements MachineProvider {
                                     .formatted(record.name(), key));
         }
         return Optional.of(
-                "%1$s stays %2$s@%3$s, not %4$s@%5$s: to change that, run belt rm %1$s and create it again"
+                "%1$s stays %2$s@%3$s, not %4$s@%5$s: to change that, run belt rm %1$s and create it again; if the server has moved, see belt help node-identity"
                         .formatted(
                                 record.name(),
                                 known.user(),

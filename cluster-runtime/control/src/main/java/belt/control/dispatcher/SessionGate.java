@@ -1,0 +1,116 @@
+package belt.control.dispatcher;
+
+import belt.api.Message;
+import belt.api.SessionMessage;
+import belt.api.SessionMessage.Origin;
+import belt.model.NodeId;
+import belt.model.RelayedQuery;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BiConsumer;
+
+/// Gives a node's session to one machine at a time. When a second process greets as the same node, the leader queries the first one. Only
+/// an answer proves that there are two machines: the stream of a machine that has rebooted can stay open for a while.
+///
+/// The monitor of this object guards its state, and is never held while waiting.
+public final class SessionGate {
+    private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(5);
+
+    /// Nodes reject this target at once, without involving their API or engine.
+    private static final String PROBE_TARGET = "/";
+
+    private record Holder(NodeLink link, String instance) {}
+
+    private final QueryBroker queries;
+    private final BiConsumer<NodeLink, SessionMessage.Hello> admitted;
+    private final BiConsumer<NodeId, String> refused;
+    private final Map<NodeId, Holder> holders = new HashMap<>();
+    private final Set<NodeLink> waiting = new HashSet<>();
+
+    /// @param admitted starts the session; must not block
+    /// @param refused receives the node and the address of a second machine; must not block
+    public SessionGate(
+            QueryBroker queries,
+            BiConsumer<NodeLink, SessionMessage.Hello> admitted,
+            BiConsumer<NodeId, String> refused) {
+        this.queries = queries;
+        this.admitted = admitted;
+        this.refused = refused;
+    }
+
+    public synchronized void greeted(NodeLink link, SessionMessage.Hello hello) {
+        Holder holder = holders.get(link.nodeId());
+        if (hello.origin() == Origin.CLONE) {
+            refuse(link, hello, Message.Refusal.CLONE);
+        } else if (holder == null
+                || (hello.origin() == Origin.ORIGINAL
+                        && holder.instance().equals(hello.instance()))) {
+            uncontested(link, hello);
+        } else if (waiting.add(link)) {
+            Thread.ofVirtual().name("session probe").start(() -> probe(holder, link, hello));
+        }
+    }
+
+    public synchronized void disconnected(NodeLink link) {
+        waiting.remove(link);
+        holders.computeIfPresent(
+                link.nodeId(), (_, holder) -> holder.link().equals(link) ? null : holder);
+    }
+
+    private void probe(Holder holder, NodeLink link, SessionMessage.Hello hello) {
+        try {
+            RelayedQuery.Reply reply =
+                    queries.ask(
+                                    List.of(new RelayedQuery(link.nodeId(), PROBE_TARGET)),
+                                    PROBE_TIMEOUT)
+                            .get(0);
+            decide(
+                    holder,
+                    reply != null && reply.status() != RelayedQuery.NO_RESPONSE,
+                    link,
+                    hello);
+        } catch (InterruptedException _) {
+            link.close();
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private synchronized void decide(
+            Holder asked, boolean answered, NodeLink link, SessionMessage.Hello hello) {
+        if (!waiting.remove(link)) {
+            return;
+        }
+        if (!asked.equals(holders.get(link.nodeId()))) {
+            greeted(link, hello);
+        } else if (answered) {
+            refuse(link, hello, Message.Refusal.CLONE);
+        } else {
+            uncontested(link, hello);
+        }
+    }
+
+    private void uncontested(NodeLink link, SessionMessage.Hello hello) {
+        if (hello.origin() == Origin.MOVED) {
+            refuse(link, hello, Message.Refusal.MOVED);
+            return;
+        }
+        holders.put(link.nodeId(), new Holder(link, hello.instance()));
+        queries.connected(link, hello.description().features());
+        admitted.accept(link, hello);
+    }
+
+    private void refuse(NodeLink link, SessionMessage.Hello hello, String code) {
+        // The greeting may be a late one from a process that has ended. A real clone greets again
+        // as one, unless it is too old.
+        if (hello.origin() != Origin.ORIGINAL || hello.instance().isEmpty()) {
+            refused.accept(link.nodeId(), link.remoteAddress());
+        }
+        link.send(
+                new Message.Refusal(code, "node " + link.nodeId() + " belongs to another machine"));
+        link.close();
+    }
+}

@@ -1,0 +1,118 @@
+package belt.daemon.config;
+
+import belt.daemon.config.OwnAddresses.Device;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.net.InetAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Remembers which interface had each of the node's addresses, and finds the successor of an address that is gone. Not thread-safe.
+final class AddressFollower {
+    private static final Logger LOG = LoggerFactory.getLogger(AddressFollower.class);
+
+    /// @param address the last address in use
+    private record Seen(String device, String mac, String address) {}
+
+    private final Path file;
+
+    /// By the configured address.
+    private Map<String, Seen> known = new HashMap<>();
+
+    AddressFollower(Path file) {
+        this.file = file;
+        try {
+            if (Files.exists(file)) {
+                for (String line : Files.readAllLines(file)) {
+                    String[] words = line.split(" ", -1);
+                    if (words.length == 4) {
+                        known.put(words[0], new Seen(words[1], words[2], words[3]));
+                    }
+                }
+            }
+        } catch (IOException e) {
+            LOG.warn("cannot read {}: {}", file, e.toString());
+        }
+    }
+
+    /// @param accepted whether the cluster has accepted the present hardware
+    /// @return whether an address is gone together with its network card, as on a copy of the disk
+    boolean update(List<String> configured, List<Device> devices, boolean accepted) {
+        var next = new HashMap<String, Seen>();
+        boolean moved = false;
+        for (String address : configured) {
+            Seen before = known.get(address);
+            Device owner =
+                    devices.stream().filter(each -> each.has(address)).findFirst().orElse(null);
+            if (owner != null) {
+                next.put(address, new Seen(owner.name(), owner.mac(), address));
+            } else if (before != null) {
+                Seen now =
+                        findDevice(before, devices)
+                                .map(device ->
+                                        new Seen(
+                                                device.name(),
+                                                accepted ? device.mac() : before.mac(),
+                                                successor(before.address(), device)))
+                                .orElse(before);
+                next.put(address, now);
+                moved |= devices.stream().noneMatch(each -> each.mac().equals(now.mac()));
+            }
+        }
+        if (!next.equals(known)) {
+            known = next;
+            save();
+        }
+        return moved;
+    }
+
+    String current(String configured) {
+        Seen seen = known.get(configured);
+        return seen == null ? configured : seen.address();
+    }
+
+    private static Optional<Device> findDevice(Seen seen, List<Device> devices) {
+        return devices.stream()
+                .filter(each -> each.name().equals(seen.device()))
+                .findFirst()
+                .or(() ->
+                        devices.stream()
+                                .filter(each ->
+                                        !each.mac().isEmpty() && each.mac().equals(seen.mac()))
+                                .findFirst());
+    }
+
+    /// The address of the same family with the longest common prefix, so that a floating address is not preferred to a new lease.
+    private static String successor(String address, Device device) {
+        return device.addresses().stream()
+                .filter(each -> each.contains(":") == address.contains(":"))
+                .min(Comparator.comparing(each -> number(each).xor(number(address))))
+                .orElse(address);
+    }
+
+    private static BigInteger number(String address) {
+        return new BigInteger(1, InetAddress.ofLiteral(address).getAddress());
+    }
+
+    private void save() {
+        var text = new StringBuilder();
+        known.forEach((address, seen) ->
+                text.append(String.join(" ", address, seen.device(), seen.mac(), seen.address()))
+                        .append('\n'));
+        try {
+            Files.createDirectories(file.resolveSibling(""));
+            Path written = Files.writeString(Path.of(file + ".new"), text);
+            Files.move(written, file, StandardCopyOption.ATOMIC_MOVE);
+        } catch (IOException e) {
+            LOG.warn("cannot write {}: {}", file, e.toString());
+        }
+    }
+}

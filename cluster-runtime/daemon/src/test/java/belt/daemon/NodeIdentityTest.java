@@ -1,0 +1,120 @@
+package belt.daemon;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import belt.daemon.testkit.Await;
+import belt.daemon.testkit.TestCluster;
+import belt.daemon.testkit.TestNode;
+import belt.model.health.ProblemKind;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/// Copies of a node's disk, and managers that change their address.
+@Tag("slow")
+class NodeIdentityTest {
+    @AutoClose private final TestCluster cluster = TestCluster.start(1, 0);
+    private final TestNode first = cluster.node("node1");
+
+    /// Stops a node and copies its state to a machine with another address.
+    private TestNode copy(TestNode node) throws IOException {
+        node.stop();
+        TestNode copy = cluster.machine(node.name());
+        Path state = node.config().stateDir();
+        try (Stream<Path> files = Files.walk(state)) {
+            for (Path file : files.toList()) {
+                Files.copy(file, copy.config().stateDir().resolve(state.relativize(file)));
+            }
+        }
+        return copy;
+    }
+
+    private static boolean isConnected(TestNode node) {
+        return node.membership().worker().orElseThrow().agent().connected();
+    }
+
+    private static void start(TestNode node) {
+        node.start();
+        Await.until(node + " has a session", () -> isConnected(node));
+    }
+
+    private void awaitAlert() {
+        Await.until(
+                "the clone is reported",
+                () ->
+                        cluster
+                                .leader()
+                                .manager()
+                                .leader()
+                                .orElseThrow()
+                                .health()
+                                .problems()
+                                .stream()
+                                .anyMatch(each -> each.kind() == ProblemKind.NODE_CLONED));
+    }
+
+    @Test
+    void aCloneStaysOutWhileEverythingRestartsAndCanJoinAsANewNode() throws IOException {
+        TestNode original = cluster.addWorker();
+        TestNode clone = copy(original);
+        start(original);
+        clone.start();
+        awaitAlert();
+        assertThat(clone.api().system().node().id()).isEmpty();
+
+        original.powerOff();
+        clone.restart();
+        first.restart();
+        awaitAlert();
+        assertThat(isConnected(clone)).isFalse();
+        start(original);
+
+        clone.api().membership().leave(false);
+        clone.join(first, cluster.workerToken());
+        assertThat(clone.id()).isNotEqualTo(original.id());
+        assertThat(cluster.api().nodes().require(original.id()).address())
+                .isEqualTo(original.address());
+    }
+
+    @Test
+    void aCloneOfTheOnlyManagerStopsLeading() throws IOException {
+        TestNode clone = copy(first);
+        start(first);
+        clone.start();
+        awaitAlert();
+        Await.until("the clone is no manager", () -> clone.membership().manager().isEmpty());
+        clone.restart();
+        assertThat(clone.membership().manager()).isEmpty();
+    }
+
+    @Test
+    @Tag("full")
+    void managersVoteAtTheirNewAddresses() throws IOException {
+        TestNode one = copy(first);
+        start(one);
+        awaitListed(one);
+        TestNode two = cluster.addManager();
+        TestNode three = copy(cluster.addManager());
+        start(three);
+        awaitListed(three);
+        cluster.awaitReady();
+
+        two.stop();
+        one.stop();
+        three.restart();
+        start(one);
+        cluster.addWorker();
+    }
+
+    private void awaitListed(TestNode manager) {
+        Await.until(
+                "the new address is stored",
+                () ->
+                        cluster.leader().manager().directory().managers().stream()
+                                .anyMatch(each -> each.cluster().equals(manager.joinAddress())));
+    }
+}
