@@ -59,6 +59,7 @@ public final class Notifier {
                                 .receiver()
                                 .equals(receivers.get(each.getKey())));
         var writes = new ArrayList<Action>();
+        boolean mute = areAllWebhooksFailing();
         receivers.forEach((name, receiver) -> {
             var nothing = new AlertDelivery(receiver, List.of());
             AlertDelivery saved = stored.getOrDefault(name, nothing);
@@ -70,7 +71,9 @@ public final class Notifier {
                                             name,
                                             saved.receiver().equals(receiver) ? saved : nothing,
                                             alert -> send(name, alert)));
-            channel.update(problems, now);
+            if (!mute || receiver.format() != AlertReceiver.Format.HEARTBEAT) {
+                channel.update(problems, now);
+            }
             StoredResource next = AlertDelivery.KIND.encode(name, channel.delivered());
             if (!next.equals(AlertDelivery.KIND.encode(name, saved))) {
                 writes.add(new Action.PutResource(next, Action.ANY_VERSION));
@@ -85,6 +88,17 @@ public final class Notifier {
         if (!writes.isEmpty() && saving.isDone()) {
             saving = proposer.propose(writes);
         }
+    }
+
+    /// A missing heartbeat is then the only way left to reach the operator.
+    private boolean areAllWebhooksFailing() {
+        List<AlertChannel> webhooks =
+                channels.values().stream()
+                        .filter(each ->
+                                each.delivered().receiver().format()
+                                        != AlertReceiver.Format.HEARTBEAT)
+                        .toList();
+        return !webhooks.isEmpty() && webhooks.stream().noneMatch(each -> each.error().isEmpty());
     }
 
     /// The errors of the receivers that are failing, by name.

@@ -100,4 +100,16 @@ class AlertDeliveryTest {
         world.expect(200);
         assertThat(world.received("heartbeat")).hasSize(3);
     }
+
+    @Test
+    void theHeartbeatStopsWhileNoWebhookAcceptsAlerts() {
+        world.addReceiver("heartbeat", AlertReceiver.Format.HEARTBEAT);
+        world.responses.put("ops", CompletableFuture.completedFuture("HTTP status 404"));
+        fullDisks("/");
+        world.pass(300);
+        assertThat(world.received("heartbeat")).isEmpty();
+        world.addReceiver("phone", AlertReceiver.Format.NTFY);
+        world.pass(70);
+        assertThat(world.received("heartbeat")).isNotEmpty();
+    }
 }
