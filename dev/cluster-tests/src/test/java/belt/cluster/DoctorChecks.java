@@ -195,12 +195,9 @@ abstract class DoctorChecks {
     void aClonedIdentityIsFound() throws InterruptedException {
         sh.ok(
                 "belt ssh node3 -- tar -c -C /var/lib/belt certificates >node3.tar; belt scp node3.tar node4:/tmp/");
-        check(
-                new Fault(
-                        "a cloned identity",
-                        "same-identity",
-                        STOP + "tar -xf /tmp/node3.tar -C /var/lib/belt" + START,
-                        "true"));
+        sh.ssh("node4", STOP + "tar -xf /tmp/node3.tar -C /var/lib/belt" + START);
+        sh.await("on node4 info -f '{{.Swarm.LocalNodeState}}'", "error");
+        assertThat(sh.run("belt doctor").out()).contains("node4: this machine is a clone");
     }
 
     private void check(Fault fault) throws InterruptedException {

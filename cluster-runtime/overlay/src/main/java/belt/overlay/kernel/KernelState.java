@@ -66,6 +66,9 @@ final class KernelState {
     private @Nullable MeshLink mesh;
     private boolean complete;
 
+    /// The node's address at the last full update.
+    private String address = "";
+
     KernelState(Host host, PortGuard ports, TunnelKeys keys, NetworkNamespaces.Listener listener) {
         this.host = host;
         this.listener = listener;
@@ -92,6 +95,11 @@ final class KernelState {
     void take(NetworkUpdate update) {
         if (update.full()) {
             affectedObjects.addAll(AffectedObjects.all(table));
+            if (complete && !address.equals(host.address())) { // the devices send from the old one
+                doubtful.addAll(open.keySet());
+                doubtful.addAll(List.of(Host.NODE, tunnel.place, SiteTunnel.PLACE));
+            }
+            address = host.address();
             complete = true;
         }
         affectedObjects.add(table, update);

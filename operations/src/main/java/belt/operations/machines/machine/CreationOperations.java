@@ -298,7 +298,8 @@ public final class CreationOperations {
 
     /// Lets the provider correct those machines of an order on which nothing was installed: earlier creations did not get so
     /// far, or provisioning refused them before it issued a certificate.
-    public void amend(MachineOrder machineOrder, MachineProvider provider, List<Creation> earlier) {
+    public void amend(MachineOrder machineOrder, MachineProvider provider, List<Creation> earlier)
+            throws InterruptedException {
         var untouched = new HashSet<String>();
         earlier.stream()
                 .flatMap(creation -> creation.items().stream())
@@ -312,6 +313,36 @@ public final class CreationOperations {
                     .forEach(untouched::add);
         }
         provider.amend(machineOrder.request(), untouched);
+        if (Nodes.isExternal(provider.type().name())) {
+            followNodes(
+                    provider,
+                    Nodes.all(cluster).stream()
+                            .filter(each ->
+                                    machineOrder.request().names().contains(each.name())
+                                            && !untouched.contains(each.name()))
+                            .toList());
+        }
+    }
+
+    /// A node must show its pinned host key at a new address, or a mistyped address would set up another server.
+    private void followNodes(MachineProvider provider, List<Machine> nodes)
+            throws InterruptedException {
+        if (nodes.isEmpty()) {
+            return;
+        }
+        List<Machine> moved =
+                provider.list(Selection.cluster()).stream()
+                        .filter(now ->
+                                nodes.stream()
+                                        .anyMatch(was ->
+                                                was.id().equals(now.id())
+                                                        && !was.addresses()
+                                                                .equals(now.addresses())))
+                        .toList();
+        if (!moved.isEmpty()) {
+            new MachineHostKeys(cluster).follow(nodes, moved);
+            cluster.inventory().put(moved);
+        }
     }
 
     /// Resumes one.
