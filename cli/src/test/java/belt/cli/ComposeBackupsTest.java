@@ -6,6 +6,7 @@ import belt.daemon.testkit.TestCluster;
 import belt.model.ServiceSpec;
 import belt.model.ServiceVolumes;
 import belt.model.setting.BackupSettings;
+import belt.model.setting.KeepPolicy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -88,6 +89,24 @@ class ComposeBackupsTest {
                 .filteredOn(each -> each.keep() == 5)
                 .extracting(BackupSettings::volume)
                 .containsExactlyInAnyOrder("shop_rows", "shop_mail");
+    }
+
+    @Test
+    void periodsAndDrillsAreDeployedAndRemoved() throws IOException {
+        String file =
+                "services: {db: {image: hello, volumes: ['rows:/rows']}}\nvolumes: {rows: {x-belt: {backup: {repository: /backups, password: key, %s}}}}\n";
+        write(file.formatted("keep: {daily: 7, monthly: 2}, drill: '@weekly'"));
+        compose(0, "up -d");
+        assertThat(run.err).contains("to avoid the pause");
+        assertThat(backups().getFirst().retention()).isEqualTo(new KeepPolicy(0, 7, 0, 2));
+        run.belt(0, "volume", "ls");
+        assertThat(run.out).contains("PROVEN RESTORE");
+
+        write(file.formatted("keep: 3, max_pause: 1m"));
+        compose(0, "up -d");
+        assertThat(run.err).doesNotContain("to avoid the pause");
+        assertThat(backups().getFirst().retention()).isEqualTo(KeepPolicy.ofLast(3));
+        assertThat(backups().getFirst().drill()).isNull();
     }
 
     @Test

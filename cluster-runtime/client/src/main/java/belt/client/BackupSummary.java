@@ -10,6 +10,7 @@ import java.util.Optional;
 /// @param error of the last run, unless a backup has succeeded since
 /// @param pruneError why expired snapshots remain
 /// @param hookSkipped whether the snapshot was taken without its `before` command
+/// @param provenAt the time of the last snapshot that passed a restore drill
 public record BackupSummary(
         String volume,
         String repository,
@@ -20,7 +21,9 @@ public record BackupSummary(
         Optional<Instant> checkedAt,
         boolean damaged,
         String pruneError,
-        boolean hookSkipped) {
+        boolean hookSkipped,
+        Optional<Instant> provenAt,
+        String drillError) {
     public static final BackupSummary NONE = of(JsonObject.empty());
 
     static BackupSummary of(JsonObject status) {
@@ -34,7 +37,9 @@ public record BackupSummary(
                 findTime(status, "CheckedAt"),
                 status.flag("Damaged"),
                 status.text("PruneError"),
-                status.flag("BeforeSkipped"));
+                status.flag("BeforeSkipped"),
+                findTime(status, "ProvenAt"),
+                status.text("DrillError"));
     }
 
     private static Optional<Instant> findTime(JsonObject status, String name) {

@@ -175,6 +175,8 @@ public final class ServiceSettings implements MapEncoded {
 
     public ServiceSettings withBackup(BackupSettings other) {
         var changed = new HashMap<>(labels);
+        BackupSettings.of(labels)
+                .ifPresent(former -> changed.keySet().removeAll(former.labels().keySet()));
         changed.putAll(other.labels());
         return new ServiceSettings(changed);
     }

@@ -74,7 +74,9 @@ final class VolumeBackup implements Command {
                                     call.io().clock().instant())
                             .values()
                             .stream()
-                            .filter(health -> health.state() == BackupHealth.State.PARTIAL)
+                            .filter(health ->
+                                    health.state() == BackupHealth.State.PARTIAL
+                                            || health.state() == BackupHealth.State.UNPROVEN)
                             .forEach(health -> call.out().warn(health.problem()));
                     call.out()
                             .result(Result.of("volume", volume.name(), "backed up"), volume.name());

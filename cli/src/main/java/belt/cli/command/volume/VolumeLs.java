@@ -117,26 +117,39 @@ final class VolumeLs implements Command {
             Map<String, BackupHealth> backups, Map<String, NodeVolumes> reports) {
         Function<ClaimedVolume, Optional<BackupHealth>> backup =
                 each -> Optional.ofNullable(backups.get(each.name()));
-        return View.<ClaimedVolume>of("volume", ClaimedVolume::name)
-                .column("NAME", ClaimedVolume::name)
-                .column("NODE", each -> each.claim().hostname())
-                .column("STATE", each -> each.state(reports))
-                .tinted(each ->
-                        each.reachable() && ClaimMismatch.find(each.claim(), reports).isEmpty()
-                                ? Tint.GOOD
-                                : Tint.BAD)
-                .column("SERVICES", each -> String.join(", ", each.serviceNames()))
-                .column(
-                        "LAST BACKUP",
-                        each -> backup.apply(each).map(BackupHealth::text).orElse(""))
-                .data(each -> {
-                    var data = new LinkedHashMap<String, Object>();
-                    data.put("name", each.name());
-                    data.put("node", each.claim().hostname());
-                    data.put("state", each.state(reports));
-                    data.put("services", each.serviceNames());
-                    backup.apply(each).ifPresent(health -> data.put("backup", health.data()));
-                    return data;
-                });
+        View<ClaimedVolume> view =
+                View.<ClaimedVolume>of("volume", ClaimedVolume::name)
+                        .column("NAME", ClaimedVolume::name)
+                        .column("NODE", each -> each.claim().hostname())
+                        .column("STATE", each -> each.state(reports))
+                        .tinted(each ->
+                                each.reachable()
+                                                && ClaimMismatch.find(each.claim(), reports)
+                                                        .isEmpty()
+                                        ? Tint.GOOD
+                                        : Tint.BAD)
+                        .column("SERVICES", each -> String.join(", ", each.serviceNames()))
+                        .column(
+                                "LAST BACKUP",
+                                each -> backup.apply(each).map(BackupHealth::text).orElse(""))
+                        .data(each -> {
+                            var data = new LinkedHashMap<String, Object>();
+                            data.put("name", each.name());
+                            data.put("node", each.claim().hostname());
+                            data.put("state", each.state(reports));
+                            data.put("services", each.serviceNames());
+                            backup.apply(each)
+                                    .ifPresent(health -> data.put("backup", health.data()));
+                            return data;
+                        });
+        return backups.values().stream().allMatch(each -> each.drill().isEmpty())
+                ? view
+                : view.column(
+                        "PROVEN RESTORE",
+                        each ->
+                                backup.apply(each)
+                                        .flatMap(BackupHealth::drill)
+                                        .map(BackupHealth.Drill::text)
+                                        .orElse(""));
     }
 }

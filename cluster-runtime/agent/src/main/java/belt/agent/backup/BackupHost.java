@@ -65,6 +65,7 @@ record BackupHost(
         }
         try {
             workloads(task, programs).recover();
+            new RestoreDrill(workloads(task, programs), engineSocket).cleanUp();
             delete(programs.scratch());
         } catch (IOException | BeltException e) {
             LOG.warn("cleanup of backup task {} failed: {}", task, e.getMessage());

@@ -1,7 +1,5 @@
 package belt.agent.backup;
 
-import belt.core.Deadline;
-import belt.core.Words;
 import belt.model.backup.BackupEvent;
 import belt.model.backup.BackupPlan;
 import belt.model.backup.SnapshotListing;
@@ -9,22 +7,38 @@ import belt.model.backup.VolumeSnapshot;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 
 /// One backup to an open repository: capture, check, commit, report, and removal of expired snapshots.
 record BackupRun(Restic restic, BackupPlan plan, Workloads workloads) {
     private static final Duration DATA_CHECK_INTERVAL = Duration.ofDays(7);
     private static final String DATA_CHECK_SIZE = "2G";
 
-    /// How long a run waits for the exclusive lock before it leaves expired snapshots to the next run.
-    private static final Duration PRUNE_PATIENCE = Duration.ofSeconds(20);
+    /// @return the new snapshots
+    List<VolumeSnapshot> run() throws IOException, InterruptedException {
+        var pruner = new Pruner(restic, plan);
+        pruner.reserveSpace();
+        try {
+            return attempt(pruner);
+        } catch (BackupFailure e) {
+            if (!pruner.afterFailure(e)) {
+                throw e;
+            }
+        }
+        restic.log().accept("repeating the backup");
+        try {
+            return attempt(pruner);
+        } catch (BackupFailure e) {
+            // A partial upload must not take the space that other jobs need.
+            throw pruner.afterFailure(e)
+                    ? new BackupFailure(
+                            "there is not enough space even without expired snapshots; lower keep or add space: "
+                                    + e.getMessage())
+                    : e;
+        }
+    }
 
-    /// After this time without pruning, a run waits as long as it takes.
-    private static final Duration PRUNE_OVERDUE = Duration.ofDays(2);
-
-    void run() throws IOException, InterruptedException {
+    private List<VolumeSnapshot> attempt(Pruner pruner) throws IOException, InterruptedException {
         Instant started = now();
         String capture = new Capture(restic, plan, workloads).run();
         check();
@@ -39,12 +53,13 @@ record BackupRun(Restic restic, BackupPlan plan, Workloads workloads) {
                     "the new snapshot is missing from repository " + plan.settings().repository());
         }
         restic.leader().report(new BackupEvent.Saved(saved));
-        prune(catalog, Retention.expired(catalog.snapshots(), saved, plan.settings().keep()));
+        pruner.afterSuccess(catalog, saved);
         new SnapshotListing(plan.scope(), catalog.snapshots())
                 .dropsBefore(saved.getFirst())
                 .forEach(drop -> restic.log().accept(drop.describe() + ", which is kept"));
         saved.forEach(each ->
                 restic.log().accept("saved snapshot " + each.shortId() + " of " + each.volume()));
+        return saved;
     }
 
     private Instant now() {
@@ -74,44 +89,5 @@ record BackupRun(Restic restic, BackupPlan plan, Workloads workloads) {
             restic.leader().report(new BackupEvent.Checked(now(), !result.succeeded(), damaged));
         }
         result.require("checking repository " + plan.settings().repository());
-    }
-
-    private void prune(SnapshotCatalog catalog, List<VolumeSnapshot> expired)
-            throws IOException, InterruptedException {
-        BackupEvent.Pruned failure = plan.status().pruneFailure();
-        String error = "";
-        if (!expired.isEmpty()) {
-            var arguments = new ArrayList<>(List.of("forget", "-q", "--prune"));
-            expired.stream()
-                    .flatMap(each ->
-                            Stream.concat(
-                                    Stream.of(each.id()),
-                                    Stream.ofNullable(catalog.commits().get(each.capture()))))
-                    .distinct()
-                    .forEach(arguments::add);
-            boolean overdue = failure != null && failure.time().plus(PRUNE_OVERDUE).isBefore(now());
-            Programs.Result result =
-                    restic.runWhenUnlocked(
-                            restic.programs().scratch(),
-                            arguments,
-                            overdue ? restic.programs().deadline() : Deadline.in(PRUNE_PATIENCE));
-            error =
-                    result.succeeded()
-                            ? ""
-                            : Restic.isLocked(result)
-                                    ? "the repository is in use"
-                                    : result.reason();
-            restic.log()
-                    .accept(
-                            error.isEmpty()
-                                    ? "removed "
-                                            + Words.count(
-                                                    expired.size(),
-                                                    "expired or intermediate snapshot")
-                                    : "expired snapshots remain until the next backup: " + error);
-        }
-        if (failure != null || !error.isEmpty()) {
-            restic.leader().report(new BackupEvent.Pruned(now(), error));
-        }
     }
 }

@@ -9,6 +9,7 @@ import belt.model.backup.BackupPlan;
 import belt.model.backup.LegacyRepositoryJob;
 import belt.model.backup.RepositoryRequest;
 import belt.model.backup.SnapshotListing;
+import belt.model.backup.VolumeSnapshot;
 import belt.model.setting.BackupSettings;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -61,7 +62,11 @@ record BackupTask(BackupHost host, TaskWork work) {
                         this::log);
         if (request.isEmpty()) {
             new RepositoryOpener(restic).open(plan, false);
-            backUp(restic, plan.exclusion(), host.workloads(work.id(), programs));
+            DockerWorkloads workloads = host.workloads(work.id(), programs);
+            List<VolumeSnapshot> saved = backUp(restic, plan.exclusion(), workloads);
+            if (settings.drill() != null) {
+                new RestoreDrill(workloads, host.engineSocket()).runIfDue(restic, saved);
+            }
             return;
         }
         switch (request.get().operation()) {
@@ -137,7 +142,7 @@ record BackupTask(BackupHost host, TaskWork work) {
         return environment;
     }
 
-    private void backUp(Restic restic, String exclusion, Workloads workloads)
+    private List<VolumeSnapshot> backUp(Restic restic, String exclusion, Workloads workloads)
             throws IOException, InterruptedException {
         Semaphore turn = host.exclusions().computeIfAbsent(exclusion, _ -> new Semaphore(1, true));
         if (turn.availablePermits() == 0) {
@@ -148,7 +153,7 @@ record BackupTask(BackupHost host, TaskWork work) {
             throw new BackupFailure("timed out waiting for another backup of the same containers");
         }
         try {
-            new BackupRun(restic, restic.leader().plan(), workloads).run();
+            return new BackupRun(restic, restic.leader().plan(), workloads).run();
         } finally {
             turn.release();
         }

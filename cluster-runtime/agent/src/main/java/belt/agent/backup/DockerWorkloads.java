@@ -205,7 +205,7 @@ record DockerWorkloads(
     /// The containers that mount a volume or node path.
     ///
     /// @param selection an option of `docker ps`
-    private List<InspectedContainer> users(String name, String selection)
+    List<InspectedContainer> users(String name, String selection)
             throws IOException, InterruptedException {
         String ids =
                 ProjectMount.isNodePath(name)

@@ -73,7 +73,7 @@ record InspectedContainer(JsonValue json) {
     }
 
     /// The path of a file in a volume, whose content is a link if it was adopted.
-    private static Optional<Path> locate(Path file, Path data) throws IOException {
+    static Optional<Path> locate(Path file, Path data) throws IOException {
         for (Path root : List.of(data, data.resolve(ProjectMount.CONTENT))) {
             if (Files.exists(root) && file.startsWith(root.toRealPath())) {
                 return Optional.of(root.resolve(root.toRealPath().relativize(file)));
@@ -86,7 +86,7 @@ record InspectedContainer(JsonValue json) {
         return mount.at("Type").text().equals("bind");
     }
 
-    private String subpath(String target) {
+    String subpath(String target) {
         return json.at("HostConfig").at("Mounts").elements().stream()
                 .filter(mount ->
                         Path.of(mount.at("Target").text()).normalize().equals(Path.of(target)))

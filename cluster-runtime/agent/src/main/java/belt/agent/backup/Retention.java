@@ -2,9 +2,16 @@ package belt.agent.backup;
 
 import belt.model.backup.SizeDrop;
 import belt.model.backup.VolumeSnapshot;
+import belt.model.setting.KeepPolicy;
+import java.time.DayOfWeek;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -12,13 +19,24 @@ import java.util.stream.Stream;
 final class Retention {
     private Retention() {}
 
+    /// The days, weeks or months, in UTC, that have a kept backup.
+    private record Period(long limit, UnaryOperator<LocalDate> start, Set<LocalDate> taken) {
+        Period(long limit, UnaryOperator<LocalDate> start) {
+            this(limit, start, new HashSet<>());
+        }
+
+        boolean take(VolumeSnapshot snapshot) {
+            return taken.size() < limit
+                    && taken.add(start.apply(LocalDate.ofInstant(snapshot.time(), ZoneOffset.UTC)));
+        }
+    }
+
     /// Only considers captures by the same job, in the same cluster, of data sets that the new capture also contains.
     ///
     /// @param all oldest first
-    /// @param saved the snapshots of the backup that has just succeeded
-    /// @param keep the number of complete captures to keep; 0 keeps all
+    /// @param saved the snapshots of the last backup that succeeded
     static List<VolumeSnapshot> expired(
-            List<VolumeSnapshot> all, List<VolumeSnapshot> saved, long keep) {
+            List<VolumeSnapshot> all, List<VolumeSnapshot> saved, KeepPolicy keep) {
         VolumeSnapshot current = saved.getFirst();
         List<List<VolumeSnapshot>> newestFirst =
                 all.reversed().stream()
@@ -39,15 +57,27 @@ final class Retention {
 
         var expired = new ArrayList<VolumeSnapshot>();
         long kept = 1;
+        List<Period> periods =
+                List.of(
+                        new Period(keep.daily(), day -> day),
+                        new Period(keep.weekly(), day -> day.with(DayOfWeek.MONDAY)),
+                        new Period(keep.monthly(), day -> day.withDayOfMonth(1)));
+        periods.forEach(period -> period.take(current));
         for (List<VolumeSnapshot> capture : newestFirst) {
             VolumeSnapshot first = capture.getFirst();
             if (current.hookSkipped() && !first.hookSkipped() && first.complete()) {
                 continue; // A capture without a new dump never replaces one that has it.
             }
-            boolean wanted = first.pass() != VolumeSnapshot.Pass.LIVE && (keep <= 0 || kept < keep);
+            boolean counts = first.complete() && first.hookSkipped() == current.hookSkipped();
+            boolean wanted =
+                    first.pass() != VolumeSnapshot.Pass.LIVE
+                            && (keep.keepsAll() || kept < keep.last());
+            for (Period period : periods) {
+                wanted |= counts && period.take(first);
+            }
             if (!wanted) {
                 expired.addAll(capture);
-            } else if (first.complete() && first.hookSkipped() == current.hookSkipped()) {
+            } else if (counts) {
                 kept++;
             }
         }

@@ -61,7 +61,8 @@ record SnapshotCatalog(List<VolumeSnapshot> snapshots, Map<String, String> commi
                 if (skipped) {
                     restic.log().accept("some snapshots are unreadable: " + result.reason());
                 }
-                return parse(file, volumes, wantedId, restic.settings().keep() + WINDOW);
+                return parse(
+                        file, volumes, wantedId, restic.settings().retention().total() + WINDOW);
             }
         }
     }

@@ -11,6 +11,8 @@ import belt.model.backup.BackupStatus;
 import belt.model.backup.SnapshotListing;
 import belt.model.backup.VolumeSnapshot;
 import belt.model.setting.BackupSettings;
+import belt.model.setting.DrillSettings;
+import belt.model.setting.KeepPolicy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.jspecify.annotations.Nullable;
 
 /// A backup job with the real restic, whose volumes are plain directories. It also plays the leader.
 final class DirectoryJob implements BackupLeader, Workloads {
@@ -38,6 +41,8 @@ final class DirectoryJob implements BackupLeader, Workloads {
     BackupStatus status;
     boolean trial;
     boolean stopped;
+    KeepPolicy keep = KeepPolicy.ofLast(1);
+    @Nullable DrillSettings drill;
     Step beforePause = () -> {};
 
     private final Path directory;
@@ -75,14 +80,16 @@ final class DirectoryJob implements BackupLeader, Workloads {
 
     private BackupSettings settings(String volume) {
         return new BackupSettings(
-                volume,
-                repository,
-                1,
-                "db",
-                stopped ? "dump" : "",
-                BackupSettings.DEFAULT_BEFORE_TIMEOUT,
-                BackupSettings.DEFAULT_MAX_PAUSE,
-                BackupSettings.DEFAULT_TIMEOUT);
+                        volume,
+                        repository,
+                        1,
+                        "db",
+                        stopped ? "dump" : "",
+                        BackupSettings.DEFAULT_BEFORE_TIMEOUT,
+                        BackupSettings.DEFAULT_MAX_PAUSE,
+                        BackupSettings.DEFAULT_TIMEOUT)
+                .withRetention(keep)
+                .withDrill(drill);
     }
 
     Path data(String volume) throws IOException {

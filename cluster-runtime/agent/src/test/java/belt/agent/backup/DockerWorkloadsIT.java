@@ -9,7 +9,10 @@ import belt.core.Deadline;
 import belt.core.RandomId;
 import belt.engine.ContainerState;
 import belt.model.TaskId;
+import belt.model.backup.BackupEvent;
+import belt.model.backup.VolumeSnapshot;
 import belt.model.setting.BackupSettings;
+import belt.model.setting.DrillSettings;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -56,7 +59,7 @@ class DockerWorkloadsIT {
                                         "/usr/bin:/bin",
                                         "DOCKER_HOST",
                                         "unix://" + engine.socket()),
-                                Deadline.in(LONG),
+                                Deadline.in(Duration.ofMinutes(10)),
                                 Clock.systemUTC()),
                         new EngineVolumes(engine.engine, Clock.systemUTC()),
                         new TaskId(RandomId.next()),
@@ -108,5 +111,34 @@ class DockerWorkloadsIT {
         assertThatThrownBy(() -> workloads.runHook(settings)).hasMessageContaining("timed out");
         await(() -> !engine.docker("top", "db").contains("sleep 777"));
         assertThat(state().phase()).isEqualTo("running");
+    }
+
+    @Test
+    void aDrillChecksTheSnapshotAndNotTheLiveData() throws Exception {
+        var job = new DirectoryJob(directory, directory + "/repository", Map.of());
+        job.volumes.put("data", null);
+        job.drill = new DrillSettings("@weekly", Duration.ofSeconds(5));
+        Path sick = Files.createFile(job.data("data").resolve("sick"));
+        drill(job, job.backUp());
+        assertThat(job.status.drillFailure())
+                .extracting(BackupEvent.Drilled::error)
+                .asString()
+                .contains("did not pass");
+
+        Files.delete(sick);
+        job.drill = new DrillSettings("@weekly", LONG);
+        VolumeSnapshot good = job.backUp();
+        drill(job, good);
+        assertThat(job.status.drillFailure()).isNull();
+        assertThat(job.status.findProof()).isPresent();
+        drill(job, good);
+        assertThat(job.log).containsOnlyOnce("restore drill passed");
+        assertThat(engine.docker("ps", "-a")).doesNotContain("belt-drill");
+    }
+
+    private void drill(DirectoryJob job, VolumeSnapshot snapshot) throws Exception {
+        var drill = new RestoreDrill(workloads, engine.socket());
+        drill.runIfDue(job.restic, List.of(snapshot));
+        drill.cleanUp();
     }
 }

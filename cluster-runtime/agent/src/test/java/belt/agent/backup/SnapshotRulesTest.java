@@ -7,6 +7,7 @@ import belt.model.backup.BackupScope;
 import belt.model.backup.LegacyRepositoryJob;
 import belt.model.backup.SnapshotListing;
 import belt.model.backup.VolumeSnapshot;
+import belt.model.setting.KeepPolicy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -81,15 +82,15 @@ class SnapshotRulesTest {
         add(PRODUCTION, "b");
         VolumeSnapshot own = add(PRODUCTION, "a");
         List<VolumeSnapshot> saved = List.of(add(PRODUCTION, "a"));
-        assertThat(Retention.expired(all, saved, 1)).containsExactly(own);
-        assertThat(Retention.expired(all, saved, 0)).isEmpty();
+        assertThat(Retention.expired(all, saved, KeepPolicy.ofLast(1))).containsExactly(own);
+        assertThat(Retention.expired(all, saved, KeepPolicy.ofLast(0))).isEmpty();
     }
 
     @Test
     void capturesExpireWholeAndOnlyIfAllTheirDataSetsContinue() {
         withWal(add(PRODUCTION, "a"), "lost");
         List<VolumeSnapshot> previous = withWal(add(PRODUCTION, "a"), "w");
-        assertThat(Retention.expired(all, withWal(add(PRODUCTION, "a"), "w"), 1))
+        assertThat(Retention.expired(all, withWal(add(PRODUCTION, "a"), "w"), KeepPolicy.ofLast(1)))
                 .hasSameElementsAs(previous);
     }
 
@@ -98,7 +99,8 @@ class SnapshotRulesTest {
         VolumeSnapshot good = add(PRODUCTION, "a");
         add(PRODUCTION, "a", 100, false);
         assertThat(latest(PRODUCTION, "a")).contains(good);
-        assertThat(Retention.expired(all, List.of(add(PRODUCTION, "a")), 2)).isEmpty();
+        assertThat(Retention.expired(all, List.of(add(PRODUCTION, "a")), KeepPolicy.ofLast(2)))
+                .isEmpty();
     }
 
     @Test
@@ -106,13 +108,17 @@ class SnapshotRulesTest {
         VolumeSnapshot older = add(PRODUCTION, "a");
         add(PRODUCTION, "a");
         VolumeSnapshot empty = add(PRODUCTION, "a", 0, true);
-        assertThat(Retention.expired(all, List.of(add(PRODUCTION, "a", 0, true)), 1))
+        assertThat(
+                        Retention.expired(
+                                all, List.of(add(PRODUCTION, "a", 0, true)), KeepPolicy.ofLast(1)))
                 .containsExactly(empty, older);
         assertThat(latest(PRODUCTION, "a")).isEmpty();
     }
 
     private void backUpKeepingOne(long bytes) {
-        all.removeAll(Retention.expired(all, List.of(add(PRODUCTION, "a", bytes, true)), 1));
+        all.removeAll(
+                Retention.expired(
+                        all, List.of(add(PRODUCTION, "a", bytes, true)), KeepPolicy.ofLast(1)));
     }
 
     @Test
@@ -208,5 +214,27 @@ class SnapshotRulesTest {
         assertThat(latest(PRODUCTION, "b")).contains(earlier);
         add(BackupScope.UNKNOWN, "");
         assertThat(latest(PRODUCTION, "b")).isEmpty();
+    }
+
+    @Test
+    void keepsTheNewestCompleteBackupOfEachDayWeekAndMonth() {
+        for (int halfDay = 0; halfDay < 200; halfDay++) {
+            taken = halfDay * 43_200;
+            VolumeSnapshot snapshot = add(PRODUCTION, "a", 100, halfDay != 197);
+            if (snapshot.complete()) {
+                all.removeAll(
+                        Retention.expired(all, List.of(snapshot), new KeepPolicy(2, 3, 2, 3)));
+            }
+        }
+        assertThat(all)
+                .extracting(each -> each.time().toString().substring(5, 13))
+                .containsExactly(
+                        "02-28T12",
+                        "03-31T12",
+                        "04-05T12",
+                        "04-08T12",
+                        "04-09T00",
+                        "04-10T00",
+                        "04-10T12");
     }
 }

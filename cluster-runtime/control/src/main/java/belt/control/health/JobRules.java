@@ -100,6 +100,19 @@ record JobRules(View view, TaskIndex tasks, Instant now, Consumer<Condition> fou
                                                         + volume
                                                         + " failed: "
                                                         + error));
+        if (settings.drill() != null && status.drillFailure() != null) {
+            found.accept(
+                    Condition.of(
+                                    ProblemKind.BACKUP_DRILL_FAILED,
+                                    volume,
+                                    name,
+                                    "the restore drill of "
+                                            + volume
+                                            + " failed: "
+                                            + status.drillFailure().error())
+                            .withCommand("belt logs " + name)
+                            .after(Duration.ZERO));
+        }
         if (failure.isPresent()) {
             found.accept(
                     Condition.of(ProblemKind.BACKUP_FAILED, volume, name, failure.get())

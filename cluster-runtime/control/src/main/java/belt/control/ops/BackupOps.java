@@ -164,13 +164,8 @@ public final class BackupOps {
                                 .filter(opened)
                                 .findFirst()
                                 .map(other ->
-                                        new BackupStatus(
-                                                repository,
-                                                other.repositoryId(),
-                                                null,
-                                                null,
-                                                other.check(),
-                                                null)))
+                                        BackupStatus.of(
+                                                repository, other.repositoryId(), other.check())))
                 .orElse(BackupStatus.initial(repository));
     }
 

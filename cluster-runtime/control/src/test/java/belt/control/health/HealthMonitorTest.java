@@ -23,6 +23,7 @@ import belt.model.dns.DnsStatus;
 import belt.model.health.NodeWarning;
 import belt.model.route.ProxyLabels;
 import belt.model.setting.BackupSettings;
+import belt.model.setting.DrillSettings;
 import belt.model.state.AcmeOrder;
 import belt.model.state.GroupAction;
 import belt.model.state.GroupPolicy;
@@ -212,7 +213,9 @@ class HealthMonitorTest {
         cluster.create(
                 ServiceSpec.ofProcess("data-backup", List.of("true"))
                         .withMode(new ServiceMode.ReplicatedJob(1, 1))
-                        .withLabels(settings.labels())
+                        .withLabels(
+                                settings.withDrill(new DrillSettings("@weekly", Duration.ZERO))
+                                        .labels())
                         .withLabel("belt.schedule", "@hourly"));
         cluster.propose(
                 new Action.PutClaim(VolumeClaim.of("data", cluster.node(world.manager)), 0));
@@ -221,6 +224,15 @@ class HealthMonitorTest {
                         .after("data", new BackupEvent.Failed(inDays(0), "wrong password"));
         world.put(BackupStatus.KIND, "data", failed);
         world.expect(30, "started backup-failed data");
+        BackupStatus unproven =
+                failed.after("data", new BackupEvent.Drilled(inDays(0), "", "exited"));
+        world.put(BackupStatus.KIND, "data", unproven);
+        world.expect(30, "started backup-drill-failed data");
+        world.put(
+                BackupStatus.KIND,
+                "data",
+                unproven.after("data", new BackupEvent.Drilled(inDays(0), "", "")));
+        world.expect(60, "resolved backup-drill-failed data");
         cluster.pass(Duration.ofHours(2));
         world.expect(90, "started backup-overdue data");
         world.put(

@@ -20,4 +20,10 @@ public sealed interface BackupEvent {
     record Pruned(Instant time, String error) implements BackupEvent {}
 
     record Failed(Instant time, String error) implements BackupEvent {}
+
+    /// A snapshot was restored and the service's health check was run on it.
+    ///
+    /// @param time that of the snapshot
+    /// @param error empty if the check passed
+    record Drilled(Instant time, String dataSet, String error) implements BackupEvent {}
 }

@@ -1,20 +1,24 @@
 package belt.model.setting;
 
+import belt.model.schedule.Cron;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /// How a volume is backed up. The settings belong to the volume's backup job.
 ///
 /// @param repository a directory on the node, or a restic repository URL
-/// @param keep the number of backups to keep; 0 keeps all
+/// @param keep the number of backups to keep; 0 keeps all, which is what older versions must do if there are `periods`
 /// @param service the service in whose container `before` runs
 /// @param before a shell command; empty for none
 /// @param maxPause how long containers may be paused; zero reads the files while they run
 /// @param timeout limits a whole run
+/// @param periods replaces `keep`; null if backups are only counted
+/// @param drill null for none
 public record BackupSettings(
         String volume,
         String repository,
@@ -23,7 +27,9 @@ public record BackupSettings(
         String before,
         Duration beforeTimeout,
         Duration maxPause,
-        Duration timeout) {
+        Duration timeout,
+        @Nullable KeepPolicy periods,
+        @Nullable DrillSettings drill) {
     /// The label that marks a backup job. Its value is the volume.
     public static final String LABEL = "belt.backup-of";
 
@@ -39,14 +45,56 @@ public record BackupSettings(
 
     private static final String PREFIX = "belt.backup.";
 
-    public BackupSettings withVolume(String other) {
-        return new BackupSettings(
-                other, repository, keep, service, before, beforeTimeout, maxPause, timeout);
+    public BackupSettings(
+            String volume,
+            String repository,
+            long keep,
+            String service,
+            String before,
+            Duration beforeTimeout,
+            Duration maxPause,
+            Duration timeout) {
+        this(
+                volume,
+                repository,
+                keep,
+                service,
+                before,
+                beforeTimeout,
+                maxPause,
+                timeout,
+                null,
+                null);
     }
 
-    public BackupSettings withKeep(long other) {
+    public BackupSettings withVolume(String other) {
+        return with(other, retention(), drill);
+    }
+
+    public BackupSettings withRetention(KeepPolicy other) {
+        return with(volume, other, drill);
+    }
+
+    public BackupSettings withDrill(@Nullable DrillSettings other) {
+        return with(volume, retention(), other);
+    }
+
+    private BackupSettings with(String name, KeepPolicy kept, @Nullable DrillSettings test) {
         return new BackupSettings(
-                volume, repository, other, service, before, beforeTimeout, maxPause, timeout);
+                name,
+                repository,
+                kept.hasPeriods() ? 0 : kept.last(),
+                service,
+                before,
+                beforeTimeout,
+                maxPause,
+                timeout,
+                kept.hasPeriods() ? kept : null,
+                test);
+    }
+
+    public KeepPolicy retention() {
+        return periods == null ? KeepPolicy.ofLast(keep) : periods;
     }
 
     public boolean pauses() {
@@ -59,24 +107,36 @@ public record BackupSettings(
     }
 
     public Map<String, String> labels() {
-        return new TreeMap<>(
-                Map.of(
-                        LABEL,
-                        volume,
-                        PREFIX + "repository",
-                        repository,
-                        PREFIX + "keep",
-                        Long.toString(keep),
-                        PREFIX + "service",
-                        service,
-                        PREFIX + "before",
-                        before,
-                        PREFIX + "before-timeout",
-                        beforeTimeout.toString(),
-                        PREFIX + "max-pause",
-                        maxPause.toString(),
-                        PREFIX + "timeout",
-                        timeout.toString()));
+        var labels =
+                new TreeMap<>(
+                        Map.of(
+                                LABEL,
+                                volume,
+                                PREFIX + "repository",
+                                repository,
+                                PREFIX + "keep",
+                                Long.toString(keep),
+                                PREFIX + "service",
+                                service,
+                                PREFIX + "before",
+                                before,
+                                PREFIX + "before-timeout",
+                                beforeTimeout.toString(),
+                                PREFIX + "max-pause",
+                                maxPause.toString(),
+                                PREFIX + "timeout",
+                                timeout.toString()));
+        if (periods != null) {
+            labels.put(PREFIX + "keep-last", Long.toString(periods.last()));
+            labels.put(PREFIX + "keep-daily", Long.toString(periods.daily()));
+            labels.put(PREFIX + "keep-weekly", Long.toString(periods.weekly()));
+            labels.put(PREFIX + "keep-monthly", Long.toString(periods.monthly()));
+        }
+        if (drill != null) {
+            labels.put(PREFIX + "drill", drill.cron());
+            labels.put(PREFIX + "drill-timeout", drill.timeout().toString());
+        }
+        return labels;
     }
 
     /// The inverse of {@link #labels}; throws if a number or a duration is malformed.
@@ -92,7 +152,27 @@ public record BackupSettings(
                                 value.apply("before"),
                                 Duration.parse(value.apply("before-timeout")),
                                 Duration.parse(value.apply("max-pause")),
-                                Duration.parse(value.apply("timeout"))));
+                                Duration.parse(value.apply("timeout")),
+                                readPeriods(value),
+                                readDrill(value)));
+    }
+
+    private static @Nullable KeepPolicy readPeriods(UnaryOperator<String> value) {
+        return value.apply("keep-last").isEmpty()
+                ? null
+                : new KeepPolicy(
+                        Long.parseLong(value.apply("keep-last")),
+                        Long.parseLong(value.apply("keep-daily")),
+                        Long.parseLong(value.apply("keep-weekly")),
+                        Long.parseLong(value.apply("keep-monthly")));
+    }
+
+    private static @Nullable DrillSettings readDrill(UnaryOperator<String> value) {
+        return value.apply("drill").isEmpty()
+                ? null
+                : new DrillSettings(
+                        Cron.parse(value.apply("drill")).text(),
+                        Duration.parse(value.apply("drill-timeout")));
     }
 
     /// Older versions of belt write `sh -c SCRIPT backup VOLUME REPOSITORY KEEP SERVICE BEFORE`, and do not update the labels.

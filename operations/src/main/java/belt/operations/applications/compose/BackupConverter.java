@@ -8,6 +8,8 @@ import belt.core.Sha256;
 import belt.model.ServiceSpec;
 import belt.model.TaskRuntime;
 import belt.model.setting.BackupSettings;
+import belt.model.setting.DrillSettings;
+import belt.model.setting.KeepPolicy;
 import belt.operations.applications.stack.BackupSpecs;
 import belt.operations.applications.stack.StackSpec;
 import java.nio.file.Path;
@@ -99,6 +101,7 @@ record BackupConverter(Namespace names) {
     /// Warnings about backups that protect less than they seem to.
     List<String> notices() {
         var notices = new ArrayList<>(findFolderNotice().stream().toList());
+        findPauseNotice().ifPresent(notices::add);
         names.compose()
                 .section("services")
                 .forEach((name, service) -> {
@@ -132,6 +135,23 @@ record BackupConverter(Namespace names) {
                     }
                 });
         return notices;
+    }
+
+    /// Setting `pause` or `max_pause` shows that the pause was considered.
+    private Optional<String> findPauseNotice() {
+        List<String> paused =
+                keys().stream()
+                        .filter(key ->
+                                !extension(key).has("backup", "pause")
+                                        && !extension(key).has("backup", "max_pause"))
+                        .toList();
+        return paused.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        "backups of "
+                                + String.join(", ", paused)
+                                + " pause the containers while changed files are read in full, which takes longer as a database grows;"
+                                + " to avoid the pause, write a dump with before and set pause: false; to accept it, set max_pause");
     }
 
     /// Names the folders that backups go to: on a node's own disk they are lost with it.
@@ -233,16 +253,28 @@ record BackupConverter(Namespace names) {
         }
         var settings =
                 new BackupSettings(
-                        volume,
-                        backup.text("repository"),
-                        backup.number("keep"),
-                        user,
-                        backup.text("before"),
-                        duration(key, "before_timeout", BackupSettings.DEFAULT_BEFORE_TIMEOUT),
-                        pauses(key)
-                                ? duration(key, "max_pause", BackupSettings.DEFAULT_MAX_PAUSE)
-                                : Duration.ZERO,
-                        duration(key, "timeout", BackupSettings.DEFAULT_TIMEOUT));
+                                volume,
+                                backup.text("repository"),
+                                0,
+                                user,
+                                backup.text("before"),
+                                duration(
+                                        key,
+                                        "before_timeout",
+                                        BackupSettings.DEFAULT_BEFORE_TIMEOUT),
+                                pauses(key)
+                                        ? duration(
+                                                key, "max_pause", BackupSettings.DEFAULT_MAX_PAUSE)
+                                        : Duration.ZERO,
+                                duration(key, "timeout", BackupSettings.DEFAULT_TIMEOUT))
+                        .withRetention(retention(backup));
+        if (backup.has("drill")) {
+            settings =
+                    settings.withDrill(
+                            new DrillSettings(
+                                    backup.text("drill"),
+                                    duration(key, "drill_timeout", DrillSettings.DEFAULT_TIMEOUT)));
+        }
 
         JsonObject service =
                 JsonObject.empty()
@@ -275,5 +307,15 @@ record BackupConverter(Namespace names) {
                     key, setting + " must be between one second and one year, got " + text);
         }
         return value;
+    }
+
+    private static KeepPolicy retention(JsonObject backup) {
+        var periods =
+                new KeepPolicy(
+                        backup.number("keep", "last"),
+                        backup.number("keep", "daily"),
+                        backup.number("keep", "weekly"),
+                        backup.number("keep", "monthly"));
+        return periods.keepsAll() ? KeepPolicy.ofLast(backup.number("keep")) : periods;
     }
 }

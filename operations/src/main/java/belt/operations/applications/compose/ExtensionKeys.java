@@ -51,27 +51,19 @@ final class ExtensionKeys {
 
     private static final Shape BACKUP =
             Shape.keys(
-                    Map.of(
-                            "repository",
-                            part -> part.read(ExtensionKeys::repository),
-                            "password",
-                            Shape.TEXT,
-                            "credentials",
-                            Shape.TEXT,
-                            "before",
-                            Shape.TEXT,
-                            "before_timeout",
-                            Shape.DURATION,
-                            "pause",
-                            Shape.FLAG,
-                            "max_pause",
-                            Shape.DURATION,
-                            "timeout",
-                            Shape.DURATION,
-                            "keep",
-                            Shape.COUNT,
-                            "schedule",
-                            ExtensionKeys::schedule));
+                    Map.<String, Shape>ofEntries(
+                            Map.entry("repository", part -> part.read(ExtensionKeys::repository)),
+                            Map.entry("password", Shape.TEXT),
+                            Map.entry("credentials", Shape.TEXT),
+                            Map.entry("before", Shape.TEXT),
+                            Map.entry("before_timeout", Shape.DURATION),
+                            Map.entry("pause", Shape.FLAG),
+                            Map.entry("max_pause", Shape.DURATION),
+                            Map.entry("timeout", Shape.DURATION),
+                            Map.entry("keep", ExtensionKeys::keep),
+                            Map.entry("drill", CRON),
+                            Map.entry("drill_timeout", Shape.DURATION),
+                            Map.entry("schedule", ExtensionKeys::schedule)));
 
     static final Shape VOLUME =
             Shape.keys(
@@ -112,5 +104,21 @@ final class ExtensionKeys {
         }
         part.require(part.entries(List.of()), "cron");
         return SCHEDULE.read(part);
+    }
+
+    private static Object keep(YamlNode part) {
+        return part.isMapping()
+                ? Shape.keys(
+                                Map.of(
+                                        "last",
+                                        Shape.COUNT,
+                                        "daily",
+                                        Shape.COUNT,
+                                        "weekly",
+                                        Shape.COUNT,
+                                        "monthly",
+                                        Shape.COUNT))
+                        .read(part)
+                : Shape.COUNT.read(part);
     }
 }

@@ -7,6 +7,7 @@ import belt.model.ServiceSpec;
 import belt.model.ServiceVolumes;
 import belt.model.setting.BackupSettings;
 import belt.model.setting.Claims;
+import belt.model.setting.KeepPolicy;
 import belt.operations.applications.bind.Bind;
 import belt.operations.workspace.invocation.Reporter;
 import java.nio.file.Path;
@@ -98,10 +99,11 @@ final class MountBackups {
         }
         return BackupSpecs.withSettings(
                 job,
-                own.withKeep(
-                        sharing.stream().anyMatch(each -> each.keep() == 0)
-                                ? 0
-                                : sharing.stream().mapToLong(BackupSettings::keep).sum()));
+                own.withRetention(
+                        sharing.stream()
+                                .map(BackupSettings::retention)
+                                .reduce(KeepPolicy::plus)
+                                .orElseThrow()));
     }
 
     private List<BackupSettings> backupsOf(String volume) {

@@ -25,6 +25,7 @@ import org.jspecify.annotations.Nullable;
 /// @param snapshot the last good snapshot of the volume's present data; empty if there is none, or an older node took it
 /// @param time when the last good backup was made
 /// @param problem a sentence for the operator; empty if there is nothing to attend to
+/// @param drill empty if the volume has no restore drill
 public record BackupHealth(
         String volume,
         String job,
@@ -32,7 +33,16 @@ public record BackupHealth(
         String snapshot,
         Optional<Instant> time,
         Optional<Instant> checkedAt,
-        String problem) {
+        String problem,
+        Optional<Drill> drill) {
+    /// @param proven the time of the last snapshot that passed
+    /// @param error empty unless the last drill failed
+    public record Drill(Optional<Instant> proven, String error) {
+        public String text() {
+            return proven.map(Instant::toString).orElse("never")
+                    + (error.isEmpty() ? "" : " (last drill failed)");
+        }
+    }
 
     public enum State {
         NONE,
@@ -43,7 +53,9 @@ public record BackupHealth(
         FAILED,
         DAMAGED,
         /// The files are saved, but the `before` command did not run.
-        PARTIAL;
+        PARTIAL,
+        /// The snapshot is saved, but the last restore drill failed.
+        UNPROVEN;
 
         public String word() {
             return name().toLowerCase(Locale.ROOT);
@@ -114,6 +126,14 @@ public record BackupHealth(
                                 schedule.after(time.orElseGet(() -> job.service().createdAt())))
                         .filter(due -> due.plus(Schedule.GRACE).isBefore(now));
         String name = job.volume();
+        Optional<Drill> drill =
+                Optional.ofNullable(job.settings().drill())
+                        .map(_ ->
+                                new Drill(
+                                        result.provenAt()
+                                                .filter(_ -> sameData)
+                                                .map(each -> each.truncatedTo(ChronoUnit.SECONDS)),
+                                        result.drillError()));
         BiFunction<State, String, BackupHealth> health =
                 (state, problem) ->
                         new BackupHealth(
@@ -124,7 +144,8 @@ public record BackupHealth(
                                 time.filter(_ -> sameData)
                                         .map(each -> each.truncatedTo(ChronoUnit.SECONDS)),
                                 result.checkedAt(),
-                                problem);
+                                problem,
+                                drill);
         if (result.damaged()) {
             return health.apply(State.DAMAGED, "the backup repository of " + name + " is damaged");
         }
@@ -148,6 +169,11 @@ public record BackupHealth(
                             + " that was due at "
                             + missed.get()
                             + (phase == TaskState.RUNNING ? " is still running" : " did not run"));
+        }
+        if (drill.isPresent() && !result.drillError().isEmpty()) {
+            return health.apply(
+                    State.UNPROVEN,
+                    "the restore drill of " + name + " failed: " + result.drillError());
         }
         if (result.hookSkipped() && sameData) {
             return health.apply(
@@ -220,6 +246,8 @@ public record BackupHealth(
                         time.map(Instant::toString).orElse(""),
                         "checked",
                         checkedAt.map(Instant::toString).orElse(""),
+                        "proven",
+                        drill.flatMap(Drill::proven).map(Instant::toString).orElse(""),
                         "problem",
                         problem));
     }

@@ -66,7 +66,9 @@ class BackupHealthTest {
                                 Optional.empty(),
                                 false,
                                 "",
-                                hookSkipped)),
+                                hookSkipped,
+                                Optional.empty(),
+                                "")),
                 List.of(Summaries.task("t", 0, Instant.EPOCH, "complete", state, now, error)),
                 now);
     }

@@ -63,6 +63,10 @@ public final class VolumeBackupsApi {
             json.time("CheckedAt", status.check().time());
             json.flag("Damaged", status.check().damaged());
         }
+        status.findProof().ifPresent(drill -> json.time("ProvenAt", drill.time()));
+        if (status.drillFailure() != null) {
+            json.text("DrillError", status.drillFailure().error());
+        }
         if (status.pruneFailure() != null) {
             json.text("PruneError", status.pruneFailure().error());
         }
