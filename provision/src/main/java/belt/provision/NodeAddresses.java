@@ -71,6 +71,7 @@ public record NodeAddresses(
             String site = wanted.told().site();
             String open = publicAddress(operators.filter(_ -> !told.isEmpty()));
             String before = present(facts, "public-addr");
+            String advertised = present(facts, "advertise-addr");
             if (member && site.isEmpty() && !presentSite(facts).isEmpty()) {
                 // the cluster knows it there, also if the operator's records were lost
                 site = presentSite(facts);
@@ -85,7 +86,7 @@ public record NodeAddresses(
                     member,
                     member
                             && !(open.equals(before)
-                                    && cluster.equals(present(facts, "advertise-addr"))));
+                                    && (advertised.isEmpty() || advertised.equals(cluster))));
         }
 
         private List<HostFacts.Address> addresses() {

@@ -208,7 +208,7 @@ final class Create implements Command {
                                 plan.existing().contains(each.name())
                                         && !MachinePower.satisfies(provider.type(), each, asked))
                         .toList();
-        if (others.isEmpty()) {
+        if (others.isEmpty() || asked.equals("any")) {
             return;
         }
         MachineSize wanted = provider.size(asked);

@@ -47,6 +47,7 @@ public final class SessionGate {
         if (hello.origin() == Origin.CLONE) {
             refuse(link, hello, Message.Refusal.CLONE);
         } else if (holder == null
+                || holder.link().equals(link)
                 || (hello.origin() == Origin.ORIGINAL
                         && holder.instance().equals(hello.instance()))) {
             uncontested(link, hello);
