@@ -13,6 +13,10 @@ import belt.core.Outcome;
 import belt.model.Availability;
 import belt.model.LocalVolume;
 import belt.model.NodeVolumes;
+import belt.operations.workspace.state.Access;
+import belt.operations.workspace.state.ClusterState;
+import belt.provider.Machine;
+import belt.provider.MachineState;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
@@ -21,6 +25,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -73,6 +78,38 @@ class BrokenWorkersTest {
 
     private static void awaitDisconnected(int nodes) {
         cluster.await("lost sessions", () -> cluster.api().sessions().missing().size() == nodes);
+    }
+
+    @Test
+    void listsOfALargeClusterComeThroughTheLeaderDespiteDeadMachines() {
+        var inventory =
+                new ClusterState(cluster.folder().resolve(".belt/demo"), Access.READ_WRITE)
+                        .inventory();
+        List<Machine> real = inventory.machines();
+        inventory.remove(List.of("node4"));
+        inventory.put(
+                IntStream.rangeClosed(1, 40)
+                        .mapToObj(i ->
+                                Machine.named("dead" + i, "dead" + i, "hosted", "demo")
+                                        .addresses(List.of("127.99.1." + i))
+                                        .state(MachineState.ACTIVE)
+                                        .build())
+                        .toList());
+        try {
+            Set<String> contacted =
+                    cluster.hosts()
+                            .contactedDuring(() -> {
+                                assertThat(cluster.belt(Exit.PARTLY_FAILED, "version --nodes").out)
+                                        .containsPattern("node3\t1\\.0\\.1")
+                                        .containsPattern("dead40.*refused");
+                                assertThat(cluster.belt(Exit.FAILED, "cert status").out)
+                                        .containsPattern("node3\tnode\t.*good");
+                                assertThat(cluster.belt("ls @workers").out).contains("node2");
+                            });
+            assertThat(contacted).containsExactly(MANAGER);
+        } finally {
+            inventory.save(real);
+        }
     }
 
     @Test

@@ -361,7 +361,7 @@ class SharedFolderTest {
                 new TerminalPrompt(io, true, List.of()),
                 StopRequest.NEVER,
                 Access.READ_WRITE,
-                new Limits(4, MINUTE, 100, 0, null),
+                new Limits(4, MINUTE, 100, 0, null, true),
                 new Invocation.Selection(Optional.empty(), List.of()),
                 false,
                 List.of("test"),

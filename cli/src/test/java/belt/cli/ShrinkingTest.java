@@ -15,10 +15,31 @@ import java.nio.file.Files;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/// `belt up` with fewer machines, of which one is dead and one never stops its tasks.
+/// Removes machines while nodes are dead, never stop their tasks, or fail to start new ones.
 @Tag("slow")
 class ShrinkingTest {
     private static final String UP = "up --accept-risk data-loss --timeout ";
+
+    @Test
+    void rmOfSeveralMachinesKeepsAReplicaRunning() throws Exception {
+        try (var cluster = HostedCluster.start(3, "swarm join node1 'node[2:3]'")) {
+            FakeTasks tasks = cluster.hosts().nodes().tasks();
+            cluster.belt("node update --availability pause node1");
+            cluster.belt("service create -d --name web --replicas 2 hello");
+            cluster.hosts().nodes().awaitRunning("web", 2);
+            cluster.belt("node update --availability active node1");
+            FakeTasks.Rule unhealthy = tasks.hang(FakeTasks.Step.START, FakeTask.ofService("web"));
+            String rm = "rm --accept-risk data-loss 'node[2:3]'";
+            assertThat(cluster.belt(Exit.STILL_RUNNING, rm + " --timeout 1s").err)
+                    .contains("web did not start elsewhere");
+            assertThat(tasks.running()).hasSize(1);
+
+            unhealthy.lift();
+            cluster.belt(rm);
+            assertThat(cluster.nodes()).hasSize(1);
+            assertThat(tasks.running()).hasSize(2).allMatch(FakeTask.onNode("node1"));
+        }
+    }
 
     @Test
     void movesEachTaskOnceAndKeepsNodesWhoseTasksDoNotStartElsewhere() throws Exception {

@@ -250,7 +250,9 @@ public record Call(
                         get(Globals.TIMEOUT),
                         get(Globals.MAX_NAMES),
                         get(Globals.CANARY),
-                        find(Globals.MAX_FAIL).orElse(null)),
+                        find(Globals.MAX_FAIL).orElse(null),
+                        given(Globals.TIMEOUT)
+                                || io.variable(Globals.TIMEOUT.variable()).isPresent()),
                 new Invocation.Selection(
                         find(Globals.CONTEXT), find(Globals.NODES).orElse(List.of())),
                 has(Globals.STRICT_HOST_KEYS),

@@ -125,7 +125,7 @@ public final class ClusterClient implements AutoCloseable {
     }
 
     public <T> T ask(NodeQuery<T> query) {
-        return query.decode(api.getObject(query.target()));
+        return query.decode(api, api.get(query.target()));
     }
 
     public SessionClient sessions() {

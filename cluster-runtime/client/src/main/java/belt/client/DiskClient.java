@@ -83,7 +83,7 @@ public final class DiskClient {
         return api.post("/belt/v1/volumes/" + ApiRequests.word(volume) + "/" + action, body);
     }
 
-    private static InactiveCopy copy(JsonObject json) {
+    static InactiveCopy copy(JsonObject json) {
         return new InactiveCopy(
                 json.text("ID"),
                 new CopyMetadata(

@@ -51,6 +51,7 @@ public final class DocumentClient {
 
     /// The tasks that {@link TaskClient#sample} returns.
     public List<JsonObject> taskSample(ServiceSummary service) {
-        return api.getList(TaskClient.samplePath(service, Map.of()));
+        return api.getList(
+                TaskClient.samplePath(service, Map.of(), ServiceSummary.MAX_LISTED_TASKS));
     }
 }

@@ -1,26 +1,35 @@
 package belt.client;
 
+import belt.model.InactiveCopy;
 import belt.model.state.AccessPolicy;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /// A read-only request for one node, which can be sent directly ({@link ClusterClient#ask}) or through the leader ({@link SessionClient#ask}).
 public final class NodeQuery<T> {
     private final String target;
-    private final Function<JsonObject, T> decoder;
+    private final BiFunction<ApiRequests, byte[], T> decoder;
 
-    private NodeQuery(String target, Function<JsonObject, T> decoder) {
+    private NodeQuery(String target, BiFunction<ApiRequests, byte[], T> decoder) {
         this.target = target;
         this.decoder = decoder;
+    }
+
+    private NodeQuery(String target, Function<JsonObject, T> decoder) {
+        this(target, (api, body) -> decoder.apply(api.object(body)));
     }
 
     String target() {
         return target;
     }
 
-    T decode(JsonObject response) {
-        return decoder.apply(response);
+    T decode(ApiRequests api, byte[] body) {
+        return decoder.apply(api, body);
     }
 
     public <R> NodeQuery<R> map(Function<T, R> mapper) {
@@ -29,6 +38,38 @@ public final class NodeQuery<T> {
 
     public static NodeQuery<NodeInfo> info() {
         return new NodeQuery<>("/belt/v1/node", NodeInfo::of);
+    }
+
+    public static NodeQuery<SystemClient.Versions> versions() {
+        return new NodeQuery<>(
+                "/version",
+                json ->
+                        new SystemClient.Versions(
+                                json.text("Version"), json.text("KernelVersion")));
+    }
+
+    /// When the node's certificate for the cluster expires; empty outside a cluster.
+    public static NodeQuery<Optional<Instant>> certificateExpiry() {
+        String name = "belt_node_certificate_expiry_timestamp_seconds ";
+        return new NodeQuery<>(
+                "/metrics",
+                (_, body) ->
+                        new String(body, StandardCharsets.UTF_8)
+                                .lines()
+                                .filter(line -> line.startsWith(name))
+                                .findFirst()
+                                .map(line ->
+                                        Instant.ofEpochSecond(
+                                                (long)
+                                                        Double.parseDouble(
+                                                                line.substring(name.length())))));
+    }
+
+    /// Fails with `NotFound` on a node that is too old to keep copies of volumes.
+    public static NodeQuery<List<InactiveCopy>> volumeCopies() {
+        return new NodeQuery<>(
+                "/belt/v1/volume-copies",
+                reply -> reply.objects("Copies").stream().map(DiskClient::copy).toList());
     }
 
     public static NodeQuery<ContainerDetails> container(TaskSummary task) {

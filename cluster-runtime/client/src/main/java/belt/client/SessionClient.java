@@ -90,7 +90,7 @@ public final class SessionClient {
         byte[] body = reply.text("Body").getBytes(StandardCharsets.UTF_8);
         try {
             return status < 300
-                    ? new Outcome.Done<>(node, question.query().decode(api.object(body)))
+                    ? new Outcome.Done<>(node, question.query().decode(api, body))
                     : new Outcome.Failed<>(node, ApiFailure.of(status, body, "node " + node));
         } catch (BeltException e) {
             return new Outcome.Failed<>(node, e);

@@ -10,7 +10,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
 /// A node's description of itself, and the cluster's events and reports.
 public final class SystemClient {
@@ -22,11 +21,6 @@ public final class SystemClient {
 
     /// @param engine empty if the node has none
     public record Versions(String engine, String kernel) {}
-
-    public Versions version() {
-        JsonObject json = api.getObject("/version");
-        return new Versions(json.text("Version"), json.text("KernelVersion"));
-    }
 
     /// What the machine will offer to tasks when it joins a cluster. Its engine labels are omitted, because joining can change them.
     ///
@@ -49,18 +43,6 @@ public final class SystemClient {
 
     public NodeInfo node() {
         return NodeInfo.of(api.getObject("/belt/v1/node"));
-    }
-
-    /// When the node's cluster certificate expires; empty if it is in no cluster. Every version reports that as a metric.
-    public Optional<Instant> findCertificateExpiry() {
-        String name = "belt_node_certificate_expiry_timestamp_seconds ";
-        return report("/metrics")
-                .lines()
-                .filter(line -> line.startsWith(name))
-                .findFirst()
-                .map(line ->
-                        Instant.ofEpochSecond(
-                                (long) Double.parseDouble(line.substring(name.length()))));
     }
 
     /// The cluster's events from now on.

@@ -83,7 +83,12 @@ public final class TaskClient {
 
     /// A service's tasks, oldest first. For a large service, only the newest in each state, so checks that protect data must not use it.
     public TaskSummary.Sample sample(ServiceSummary service, Map<String, List<String>> filters) {
-        Wire.Reply reply = api.send("GET", samplePath(service, filters), NOTHING);
+        return sample(service, filters, ServiceSummary.MAX_LISTED_TASKS);
+    }
+
+    TaskSummary.Sample sample(
+            ServiceSummary service, Map<String, List<String>> filters, int limit) {
+        Wire.Reply reply = api.send("GET", samplePath(service, filters, limit), NOTHING);
         return new TaskSummary.Sample(
                 TaskDecoder.decodeAll(api.list(reply.body())).stream()
                         .sorted(
@@ -96,7 +101,7 @@ public final class TaskClient {
     /// As {@link #sample} for several services. Sends no request yet.
     public TaskSamples samples(
             Collection<ServiceSummary> services, Map<String, List<String>> filters) {
-        return new TaskSamples(this, services, filters);
+        return new TaskSamples(this, services, filters, ServiceSummary.MAX_LISTED_TASKS);
     }
 
     /// The same for the tasks that match their service's current spec.
@@ -104,14 +109,16 @@ public final class TaskClient {
         return samples(services, Map.of("_up-to-date", List.of("true")));
     }
 
-    static String samplePath(ServiceSummary service, Map<String, List<String>> filters) {
+    /// As {@link #upToDate} for repeated polls, whose size must not grow with a service.
+    public TaskSamples progress(Collection<ServiceSummary> services) {
+        return new TaskSamples(this, services, Map.of("_up-to-date", List.of("true")), SAMPLE);
+    }
+
+    static String samplePath(ServiceSummary service, Map<String, List<String>> filters, int limit) {
         var own = new HashMap<>(filters);
         own.put("service", List.of(service.id()));
         // A service can have more tasks than it appears to, such as after it is scaled down.
-        return "/tasks"
-                + filters(own)
-                + "&sample="
-                + (service.isLarge() ? SAMPLE : ServiceSummary.MAX_LISTED_TASKS);
+        return "/tasks" + filters(own) + "&sample=" + (service.isLarge() ? SAMPLE : limit);
     }
 
     /// @param name id, or id prefix

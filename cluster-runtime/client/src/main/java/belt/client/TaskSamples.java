@@ -16,6 +16,9 @@ public final class TaskSamples {
     private final TaskClient client;
     private final Map<String, List<String>> filters;
 
+    /// A service with more tasks is sampled.
+    private final int limit;
+
     /// For each service id, the ids that are requested with it.
     private final Map<String, List<String>> batches = new HashMap<>();
 
@@ -29,13 +32,15 @@ public final class TaskSamples {
     TaskSamples(
             TaskClient client,
             Collection<ServiceSummary> services,
-            Map<String, List<String>> filters) {
+            Map<String, List<String>> filters,
+            int limit) {
         this.client = client;
+        this.limit = limit;
         this.filters = filters;
         var batch = new ArrayList<String>();
         long tasks = 0;
         for (ServiceSummary service : services) {
-            if (service.isLarge() || !service.hasCounts()) {
+            if (service.estimatedTasks() > limitFor(service) || !service.hasCounts()) {
                 continue;
             }
             tasks += service.estimatedTasks();
@@ -62,7 +67,7 @@ public final class TaskSamples {
         TaskSummary.Sample known = latest.get(service.id());
         if (known == null) {
             if (!service.id().equals(sampledService)) {
-                sampled = client.sample(service, filters);
+                sampled = client.sample(service, filters, limitFor(service));
                 sampledService = service.id();
             }
             return sampled;
@@ -93,6 +98,11 @@ public final class TaskSamples {
         return !service.isLarge() && sample(service).omitted().isEmpty()
                 ? List.of(of(service))
                 : client.pages(service, filters);
+    }
+
+    /// The result of a job depends on the history of each slot.
+    private int limitFor(ServiceSummary service) {
+        return service.isJob() ? ServiceSummary.MAX_LISTED_TASKS : limit;
     }
 
     private Map<String, List<String>> query(List<String> services) {

@@ -385,7 +385,8 @@ final class Wire implements AutoCloseable {
 
     private Connection connect(Credentials own, Patience patience) {
         try {
-            return new Connection(route.open(() -> TlsLink.open(own, address, patience)));
+            return new Connection(
+                    route.open(() -> TlsLink.open(own, route.locate(address), patience)));
         } catch (IOException e) {
             throw cannotConnect(e);
         }

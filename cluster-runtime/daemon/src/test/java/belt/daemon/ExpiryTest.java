@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import belt.api.CertificateMessage;
 import belt.api.Message;
+import belt.client.NodeQuery;
 import belt.control.join.CertificateRecovery;
 import belt.daemon.membership.ManagerRole;
 import belt.daemon.testkit.Await;
@@ -64,7 +65,7 @@ class ExpiryTest {
                     "the leader names the expiry",
                     () -> cluster.api().nodes().require(restored.id()).message(),
                     text -> text.contains("certificate expired at"));
-            assertThat(restored.api().system().findCertificateExpiry().orElseThrow())
+            assertThat(restored.api().ask(NodeQuery.certificateExpiry()).orElseThrow())
                     .isBefore(aging.clock.instant());
         }
     }

@@ -15,7 +15,7 @@ public record RelayedQuery(NodeId node, String target) {
 
     private static final Pattern ALLOWED =
             Pattern.compile(
-                    "/belt/v1/node|/belt/v1/diagnosis(/probe|/ways|/drops)?(\\?[!-~]*)?|/(images|containers)/\\w[\\w.:-]*/json");
+                    "/version|/metrics|/belt/v1/volume-copies|/belt/v1/node|/belt/v1/diagnosis(/probe|/ways|/drops)?(\\?[!-~]*)?|/(images|containers)/\\w[\\w.:-]*/json");
 
     /// @param elapsed from the start of the batch to the response, on the leader's clock
     public record Reply(int status, String body, Duration elapsed) {}

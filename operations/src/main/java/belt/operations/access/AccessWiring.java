@@ -35,6 +35,7 @@ import belt.operations.workspace.invocation.Reporter;
 import belt.operations.workspace.state.ClusterState;
 import belt.operations.workspace.state.PipelineCredential;
 import belt.provision.ssh.Patience;
+import java.time.Duration;
 import java.util.List;
 
 /// Builds the classes of the `access` subject for a command.
@@ -104,7 +105,8 @@ public final class AccessWiring {
                 new Apis.Targets(
                         context.selection().nodes(),
                         context.environment().variable(GroupLabels.OWN_NODE),
-                        context.environment().findCredential().isPresent());
+                        context.environment().findCredential().isPresent(),
+                        () -> ManagerFinder.knownManagers(context.cluster()));
         return new Apis(
                 context.cluster(),
                 clients,
@@ -136,7 +138,6 @@ public final class AccessWiring {
         return new CertificateInspector(
                 context.cluster(),
                 context.environment().clock(),
-                this::routes,
                 this::apis,
                 workspace.stoppedMachines(),
                 context.limits().parallel());
@@ -153,6 +154,16 @@ public final class AccessWiring {
     }
 
     public ClusterSsh ssh() {
+        return ssh(context.limits().timeout());
+    }
+
+    /// For short commands on many machines: one that hangs is given up after a minute, or a tenth of a longer `--timeout`.
+    public ClusterSsh promptSsh() {
+        long seconds = context.limits().timeout().toSeconds();
+        return ssh(Duration.ofSeconds(Math.clamp(60, seconds / 10, seconds)));
+    }
+
+    private ClusterSsh ssh(Duration timeout) {
         ClusterState cluster = context.cluster();
         return new ClusterSsh(
                 cluster,
@@ -169,7 +180,7 @@ public final class AccessWiring {
                         context.out(),
                         context.limits().parallel(),
                         context.strictHostKeys()),
-                new Patience(context.limits().timeout(), context.out()::say, context.interrupts()),
+                new Patience(timeout, context.out()::say, context.interrupts()),
                 workspace::stoppedMachines);
     }
 

@@ -43,7 +43,11 @@ public final class ApplicationsWiring {
 
     public Convergence convergence() {
         return new Convergence(
-                access.apis(), access.polling(), context.environment().clock(), context.out());
+                access.apis(),
+                access.polling(),
+                !context.limits().timeoutGiven(),
+                context.environment().clock(),
+                context.out());
     }
 
     public ClaimReassigner claimReassigner() {

@@ -74,7 +74,7 @@ public final class DataWiring {
     }
 
     public RetainedCopies retainedCopies() {
-        return new RetainedCopies(access.apis(), this::handover, context.limits(), context.out());
+        return new RetainedCopies(access.apis(), this::handover, context.out());
     }
 
     public BackupRepository repository(BackupJob job, NodeSummary node) {

@@ -265,7 +265,7 @@ public final class MachinesWiring {
 
     public Tuning tuning(SysctlProfile profile) {
         return new Tuning(
-                access.ssh(),
+                access.promptSsh(),
                 context.environment().clock(),
                 context.interrupts(),
                 context.limits().parallel(),

@@ -1,7 +1,6 @@
 package belt.operations.up;
 
 import belt.client.NodeSummary;
-import belt.core.BeltException;
 import belt.core.Outcome;
 import belt.model.Availability;
 import belt.model.NodeSpec;
@@ -10,7 +9,6 @@ import belt.operations.membership.member.Departure;
 import belt.operations.membership.member.NodeChanges;
 import belt.operations.up.clusterfile.AppliedNode;
 import belt.provider.Machine;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -27,8 +25,6 @@ public record Shrinking(
         Teardown teardown,
         SkippedWorkers skipped,
         Progress progress) {
-    /// Each batch rewrites the inventory and may list the provider's machines, so their number does not grow with the cluster.
-    private static final int BATCHES = 8;
 
     /// Stops scheduling on all departing nodes, so that no task moves twice.
     ///
@@ -64,50 +60,20 @@ public record Shrinking(
         List<NodeSummary> nodes = pause(step);
         Map<String, String> names = step.namesById();
         Function<NodeSummary, String> nameOf = node -> Objects.requireNonNull(names.get(node.id()));
-        var deletable = new LinkedHashSet<>(step.names());
-        for (NodeSummary node : nodes) {
-            deletable.remove(nameOf.apply(node));
-            progress.state(nameOf.apply(node), "leaving the cluster");
-        }
-        if (!nodes.isEmpty()) {
-            departures
-                    .get()
-                    .run(
-                            nodes,
-                            spec -> restrict(spec, Availability.DRAIN),
-                            new Departure.Listener() {
-                                @Override
-                                public void left(List<NodeSummary> gone)
-                                        throws InterruptedException {
-                                    gone.stream().map(nameOf).forEach(deletable::add);
-                                    if (deletable.size() * BATCHES >= step.names().size()) {
-                                        delete(deletable);
-                                    }
-                                }
-
-                                @Override
-                                public void stays(NodeSummary node, BeltException reason) {
-                                    skip(nameOf.apply(node), reason);
-                                }
-                            });
-        }
-        if (!deletable.isEmpty()) {
-            delete(deletable);
-        }
-    }
-
-    /// Empties the set.
-    private void delete(Set<String> names) throws InterruptedException {
-        for (Outcome<Machine> outcome : teardown.delete(List.copyOf(names))) {
+        nodes.forEach(node -> progress.state(nameOf.apply(node), "leaving the cluster"));
+        for (Outcome<Machine> outcome :
+                departures
+                        .get()
+                        .run(
+                                step.names(),
+                                nodes,
+                                nameOf,
+                                spec -> restrict(spec, Availability.DRAIN),
+                                teardown::delete)) {
             if (outcome instanceof Outcome.Failed<Machine>(var name, var problem)) {
-                skip(name, problem);
+                progress.failed(name, "not removed");
+                skipped.skip(name, problem);
             }
         }
-        names.clear();
-    }
-
-    private void skip(String name, BeltException reason) {
-        progress.failed(name, "not removed");
-        skipped.skip(name, reason);
     }
 }

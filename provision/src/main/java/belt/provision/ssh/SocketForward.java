@@ -14,6 +14,7 @@ import java.nio.channels.SocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -27,6 +28,7 @@ public final class SocketForward implements AutoCloseable {
     private final String remote;
     private final Supplier<RemoteStream> opener;
     private final @Nullable Path file;
+    private final AtomicInteger connections = new AtomicInteger();
 
     private SocketForward(
             SshSession session,
@@ -86,6 +88,11 @@ public final class SocketForward implements AutoCloseable {
         }
     }
 
+    /// Whether it forwards no connection now.
+    public boolean isIdle() {
+        return connections.get() == 0;
+    }
+
     /// Stops listening and removes the socket file. Open connections end with the session.
     @Override
     public void close() {
@@ -108,6 +115,7 @@ public final class SocketForward implements AutoCloseable {
         while (server.isOpen()) {
             try {
                 SocketChannel client = server.accept();
+                connections.incrementAndGet();
                 Thread.ofVirtual().name("forwarded").start(() -> serve(client));
             } catch (IOException e) {
                 return; // closed
@@ -125,6 +133,8 @@ public final class SocketForward implements AutoCloseable {
             session.logger().debug("forward of {}: {}", remote, e.getMessage());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
+        } finally {
+            connections.decrementAndGet();
         }
     }
 

@@ -24,7 +24,7 @@ final class NodeVersionTable {
                         .toList();
         List<NodeVersions> all =
                 NodeVersions.of(
-                        new AccessWiring(clusterContext).apis(), clusterContext.limits(), machines);
+                        new AccessWiring(clusterContext).watchingApis(), machines, call.out());
         call.out().list(view(), all);
         return all.stream().allMatch(each -> each.problem().isEmpty())
                 ? Exit.DONE

@@ -6,6 +6,7 @@ import belt.cli.command.Execution;
 import belt.cli.command.Spec;
 import belt.cli.output.Result;
 import belt.core.BeltException;
+import belt.core.Outcome;
 import belt.core.Words;
 import belt.operations.Progress;
 import belt.operations.access.AccessWiring;
@@ -78,6 +79,8 @@ final class CertRenew implements Command {
                 .checking(() -> confirm(call, due))
                 .locking(clusterContext, "cert renew")
                 .run(() -> {
+                    List<? extends Outcome<?>> outcomes;
+                    List<Machine> done;
                     try (Progress progress = call.progress("cert renew")) {
                         if (client) {
                             new ClusterKeys(clusterContext.cluster(), call.io().clock())
@@ -85,20 +88,24 @@ final class CertRenew implements Command {
                                             System.getProperty("user.name", "operator"));
                         }
                         progress.expect(due.size());
-                        OutcomeSummary.require(
+                        outcomes =
                                 new MachinesWiring(clusterContext)
                                         .provisioning(progress)
+                                        .withRunningMachines()
                                         .withFreshCertificates()
-                                        .provision(due),
-                                "did not receive a new certificate");
-                        new MembershipWiring(clusterContext).expiredNodes(progress).readmit(due);
+                                        .provision(due);
+                        Set<String> failed = OutcomeSummary.failed(outcomes);
+                        done = due.stream().filter(node -> !failed.contains(node.name())).toList();
+                        new MembershipWiring(clusterContext).expiredNodes(progress).readmit(done);
                     }
                     if (client) {
                         call.out().result(Result.of("certificate", "operator", "renewed"));
                         call.out().say("your certificate was renewed");
                     }
-                    due.forEach(node ->
+                    done.forEach(node ->
                             call.out().result(Result.of("certificate", node.name(), "renewed")));
+                    OutcomeSummary.remember(clusterContext.cluster(), outcomes);
+                    OutcomeSummary.require(outcomes, "did not receive a new certificate");
                     call.out().next("belt cert verify");
                 });
     }

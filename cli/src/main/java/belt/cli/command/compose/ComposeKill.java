@@ -5,11 +5,8 @@ import belt.cli.command.Command;
 import belt.cli.command.Exit;
 import belt.cli.command.Opt;
 import belt.cli.command.Spec;
-import belt.cli.command.swarm.TaskConsole;
 import belt.client.ServiceSummary;
 import belt.client.TaskSummary;
-import belt.core.BeltException;
-import belt.operations.applications.project.DeployedProject;
 import belt.operations.applications.project.ProjectLifecycle;
 import java.time.Duration;
 import java.util.List;
@@ -54,10 +51,8 @@ final class ComposeKill implements Command {
             List<TaskSummary> tasks =
                     containers.visit(
                             service,
-                            (task, node) -> {
-                                node.signal(task.containerId(), call.get(signal));
-                                selected.report(call, "signaled").accept(service);
-                            });
+                            (task, node) -> node.signal(task.containerId(), call.get(signal)));
+            tasks.forEach(_ -> selected.report(call, "signaled").accept(service));
             if (call.get(signal).matches("(?i)(SIG)?(INT|QUIT|TERM)|2|3|15")) {
                 ProjectLifecycle.keepStopped(selected.manager(), service, tasks);
             }
@@ -71,17 +66,9 @@ final class ComposeKill implements Command {
     private static void kill(Call call, ServiceSelection selected) throws InterruptedException {
         List<ServiceSummary> services =
                 ProjectLifecycle.stoppable(selected.manager(), selected.services());
+        var containers = new RunningContainers(call, selected.deployed());
         for (ServiceSummary service : services.reversed()) {
-            for (TaskSummary task :
-                    DeployedProject.running(selected.manager(), service).stream()
-                            .filter(each -> !each.stranded())
-                            .toList()) {
-                try {
-                    TaskConsole.node(call, task).processes().signal(task.containerId(), "SIGKILL");
-                } catch (BeltException e) {
-                    call.out().detail("cannot signal task " + task.id() + ": " + e.getMessage());
-                }
-            }
+            containers.visit(service, (task, node) -> node.signal(task.containerId(), "SIGKILL"));
             selected.manager()
                     .services()
                     .change(

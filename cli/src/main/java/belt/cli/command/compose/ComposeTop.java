@@ -7,11 +7,13 @@ import belt.cli.command.Spec;
 import belt.cli.output.View;
 import belt.client.ClusterClient;
 import belt.client.ServiceSummary;
+import belt.client.TaskSummary;
 import belt.operations.applications.project.DeployedProject;
 import belt.operations.applications.service.TaskName;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 
 /// `belt compose top`.
 final class ComposeTop implements Command {
@@ -47,14 +49,21 @@ final class ComposeTop implements Command {
         var rows = new ArrayList<Row>();
         var containers = new RunningContainers(call, deployed);
         for (ServiceSummary service : project.services(call, manager)) {
-            containers.visit(
-                    service,
-                    (task, node) -> {
-                        for (Map<String, String> process : node.list(task.containerId())) {
-                            rows.add(
-                                    new Row(deployed.key(service), TaskName.slotOf(task), process));
-                        }
-                    });
+            var processes = new ConcurrentHashMap<String, List<Map<String, String>>>();
+            for (TaskSummary task :
+                    containers.visit(
+                            service,
+                            (each, node) ->
+                                    processes.put(each.id(), node.list(each.containerId())))) {
+                processes
+                        .getOrDefault(task.id(), List.of())
+                        .forEach(process ->
+                                rows.add(
+                                        new Row(
+                                                deployed.key(service),
+                                                TaskName.slotOf(task),
+                                                process)));
+            }
         }
         View<Row> view =
                 View.<Row>of("process", row -> row.value("PID"))

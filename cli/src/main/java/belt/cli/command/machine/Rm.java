@@ -79,36 +79,28 @@ final class Rm implements Command {
                                             .filter(machine ->
                                                     look.vanished().contains(machine.id()))
                                             .forEach(machine -> progress.note(vanished(machine)));
-                                    var memberRemoval =
-                                            new MembershipWiring(clusterContext)
-                                                    .memberRemoval(progress, removal.nodes());
-                                    new AccessWiring(clusterContext)
-                                            .dnsWithdrawer()
-                                            .withdraw(removal.nodes());
-                                    memberRemoval.demote();
-                                    new MembershipWiring(clusterContext)
-                                            .nodeCleanup(progress)
-                                            .run(chosen);
+
                                     List<Outcome<Machine>> outcomes =
-                                            new MachinesWiring(clusterContext)
-                                                    .remover(progress)
-                                                    .delete(chosen);
-                                    memberRemoval.forget(OutcomeSummary.values(outcomes));
-                                    OutcomeSummary.values(outcomes)
-                                            .forEach(machine ->
-                                                    progress.done(machine.name(), "removed"));
+                                            remove(
+                                                    clusterContext,
+                                                    chosen,
+                                                    removal.nodes(),
+                                                    progress);
                                     OutcomeSummary.remember(clusterContext.cluster(), outcomes);
-                                    OutcomeSummary.require(outcomes, "were not removed");
+                                    Set<String> failed = OutcomeSummary.failed(outcomes);
                                     if (clusterContext
                                             .cluster()
                                             .activeHost()
-                                            .filter(host -> isAmong(host, chosen))
+                                            .filter(host ->
+                                                    isAmong(host, chosen) && !failed.contains(host))
                                             .isPresent()) {
                                         clusterContext.cluster().deactivate();
                                     }
                                     if (!removal.nodes().isEmpty()) {
-                                        removal.guard().reassignClaims();
+                                        removal.guard()
+                                                .reassignClaims(name -> !failed.contains(name));
                                     }
+                                    OutcomeSummary.require(outcomes, "were not removed");
                                     if (whole) {
                                         new MachinesWiring(clusterContext)
                                                 .remover(progress)
@@ -122,6 +114,34 @@ final class Rm implements Command {
                                             Result.of("machine", machine.name(), "removed"),
                                             machine.name()));
                 });
+    }
+
+    private static List<Outcome<Machine>> remove(
+            ClusterContext context,
+            List<Machine> chosen,
+            List<NodeSummary> nodes,
+            Progress progress)
+            throws InterruptedException {
+        new AccessWiring(context).dnsWithdrawer().withdraw(nodes);
+        var membership = new MembershipWiring(context);
+        return membership
+                .memberRemoval(progress, nodes)
+                .run(
+                        chosen.stream().map(Machine::name).toList(),
+                        membership.departure(),
+                        names -> {
+                            Set<String> due = Set.copyOf(names);
+                            List<Machine> batch =
+                                    chosen.stream()
+                                            .filter(machine -> due.contains(machine.name()))
+                                            .toList();
+                            membership.nodeCleanup(progress).run(batch);
+                            List<Outcome<Machine>> outcomes =
+                                    new MachinesWiring(context).remover(progress).delete(batch);
+                            OutcomeSummary.values(outcomes)
+                                    .forEach(machine -> progress.done(machine.name(), "removed"));
+                            return outcomes;
+                        });
     }
 
     /// @param nodes those to remove from the cluster: none if it has no quorum any more

@@ -4,10 +4,13 @@ import belt.cli.command.Call;
 import belt.cli.command.Command;
 import belt.cli.command.Execution;
 import belt.cli.command.Exit;
+import belt.cli.command.Globals;
 import belt.cli.command.Opt;
 import belt.cli.command.Spec;
 import belt.client.NodeSummary;
 import belt.core.BeltException;
+import belt.core.Fanout;
+import belt.core.Outcome;
 import belt.core.Words;
 import belt.operations.access.AccessWiring;
 import belt.operations.access.api.Apis;
@@ -16,6 +19,7 @@ import belt.operations.diagnosis.doctor.Diagnosis;
 import belt.operations.diagnosis.doctor.Finding;
 import belt.operations.membership.MembershipWiring;
 import belt.operations.workspace.cluster.ClusterContext;
+import belt.operations.workspace.cluster.OutcomeSummary;
 import belt.operations.workspace.plan.Phrase;
 import belt.operations.workspace.plan.PlannedChange;
 import belt.provider.Machine;
@@ -187,12 +191,25 @@ final class Doctor implements Command {
                                 + Words.count(repairs.size(), "node")
                                 + "?");
         try (var _ = call.interrupts().during("belt doctor --fix")) {
-            for (Machine machine : machines) {
-                if (repairs.containsKey(machine.name())) {
-                    long count = apis.of(machine).diagnostics().repairNetworks();
-                    call.out().say(machine.name() + ": " + count + " repaired");
+            List<Outcome<Long>> outcomes =
+                    new Fanout(call.get(Globals.PARALLEL))
+                            .run(
+                                    machines.stream()
+                                            .filter(machine -> repairs.containsKey(machine.name()))
+                                            .map(machine ->
+                                                    new Fanout.Job<Long>(
+                                                            machine.name(),
+                                                            () ->
+                                                                    apis.of(machine)
+                                                                            .diagnostics()
+                                                                            .repairNetworks()))
+                                            .toList());
+            for (Outcome<Long> outcome : outcomes) {
+                if (outcome instanceof Outcome.Done<Long>(var node, var count)) {
+                    call.out().say(node + ": " + count + " repaired");
                 }
             }
+            OutcomeSummary.require(outcomes, "were not repaired");
         }
     }
 }

@@ -22,6 +22,7 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 
 /// `belt support bundle`.
 final class SupportBundleCommand implements Command {
@@ -67,16 +68,13 @@ final class SupportBundleCommand implements Command {
                     var bundle =
                             new DiagnosisWiring(clusterContext)
                                     .supportBundle(new AccessWiring(clusterContext).watchingApis());
-                    bundle.add(
-                            "belt.txt",
+                    String about =
                             "belt %s%njava %s%nprovider %s%n"
                                     .formatted(
                                             Build.text(),
                                             System.getProperty("java.version", "unknown"),
-                                            clusterContext.config().driver()));
-                    bundle.add("belt.log", log());
-                    bundle.collect(machines);
-                    bundle.write(file);
+                                            clusterContext.config().driver());
+                    bundle.write(file, Map.of("belt.txt", about, "belt.log", log()), machines);
                     call.out()
                             .answer(
                                     Result.of("file", file.toString())

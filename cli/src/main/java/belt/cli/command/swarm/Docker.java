@@ -12,6 +12,7 @@ import belt.operations.access.AccessWiring;
 import belt.operations.access.api.Apis;
 import belt.operations.workspace.state.ClusterState;
 import belt.provider.Machine;
+import java.net.SocketTimeoutException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
@@ -143,6 +144,17 @@ final class Docker implements Command {
     private static int one(
             Call call, ClusterState cluster, Apis apis, Optional<DockerCli> cli, Machine machine)
             throws InterruptedException {
+        // The Docker CLI would wait forever for a node that hangs. It reports other failures
+        // itself.
+        try {
+            if (cli.isPresent()) {
+                apis.of(machine).ping(apis.promptPatience());
+            }
+        } catch (BeltException e) {
+            if (e.getCause() instanceof SocketTimeoutException) {
+                throw e;
+            }
+        }
         List<String> words = call.arguments();
         return new AttachedDocker(call, apis, machine)
                 .run(

@@ -163,6 +163,7 @@ final class Leave implements Command {
 
     private String leave(Call call, Apis apis, Machine machine) {
         ClusterClient client = apis.of(machine);
+        client.ping(apis.promptPatience());
         NodeInfo node = client.system().node();
         if (!node.member()) {
             return "This node is not part of a swarm.";

@@ -7,6 +7,7 @@ import belt.cli.command.LockedRun;
 import belt.cli.command.Opt;
 import belt.cli.command.Spec;
 import belt.core.BeltException;
+import belt.core.NameRanges;
 import belt.core.Outcome;
 import belt.core.Words;
 import belt.operations.Progress;
@@ -103,6 +104,7 @@ final class Tune implements Command {
                     if (toDo.isEmpty() && before.size() == machines.size()) {
                         call.out().say("nothing to do");
                     }
+                    OutcomeSummary.remember(clusterContext.cluster(), all);
                     OutcomeSummary.require(all, back ? "were not reverted" : "were not tuned");
                 });
     }
@@ -190,7 +192,7 @@ final class Tune implements Command {
         nodesOf.forEach((keys, names) ->
                 call.out()
                         .say(
-                                String.join(", ", names)
+                                NameRanges.summarize(names)
                                         + ": these parameters can be set only on the host: "
                                         + String.join(", ", keys)));
     }

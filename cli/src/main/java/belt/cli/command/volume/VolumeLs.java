@@ -42,13 +42,13 @@ final class VolumeLs implements Command {
     public int run(Call call) throws InterruptedException {
         ClusterClient manager = call.apis().manager().client();
         if (call.has(retained)) {
-            call.out()
-                    .list(
-                            RetainedTable.view(),
-                            new DataWiring(ClusterContext.of(call.invocation(), call.cluster()))
-                                    .retainedCopies()
-                                    .list());
+            var listing =
+                    new DataWiring(ClusterContext.of(call.invocation(), call.cluster()))
+                            .retainedCopies()
+                            .survey();
+            call.out().list(RetainedTable.view(), listing.copies());
             showOutdated(call, manager, manager.volumes().reported());
+            listing.requireComplete();
             return Exit.DONE;
         }
         List<ClaimedVolume> volumes = ClaimedVolume.list(manager);

@@ -1,6 +1,7 @@
 package belt.client.link;
 
 import java.io.IOException;
+import java.net.InetSocketAddress;
 
 /// How a client opens each of its connections. Called from several threads.
 @FunctionalInterface
@@ -16,4 +17,9 @@ public interface Route {
 
     /// @throws belt.core.BeltException which the client's caller gets as it is
     Link open(Direct direct) throws IOException;
+
+    /// Where {@link Direct} connects to. A tunnel may be somewhere else each time.
+    default InetSocketAddress locate(InetSocketAddress address) {
+        return address;
+    }
 }

@@ -7,12 +7,16 @@ import belt.operations.workspace.state.Inventory;
 import belt.provider.Machine;
 import belt.provider.MachineState;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
 /// The machines that a command may call, in order of preference. Holds no state of its own.
 final class ApiCandidates {
+    /// A search asks this many machines at once, so their order matters only in a larger cluster.
+    private static final int LIKELY = 16;
+
     private final ClusterState cluster;
     private final Inventory inventory;
     private final Targets targets;
@@ -38,7 +42,7 @@ final class ApiCandidates {
         return all;
     }
 
-    /// All machines that have an address, the active one first.
+    /// All machines that have an address, the active one and the managers first.
     List<Machine> all() {
         var all = new ArrayList<Machine>();
         active().ifPresent(all::add);
@@ -46,7 +50,17 @@ final class ApiCandidates {
         inventory.machines().stream()
                 .filter(machine -> !machine.addresses().isEmpty() && !machine.name().equals(first))
                 .forEach(all::add);
+        if (all.size() > LIKELY) {
+            List<String> managers = targets.knownManagers().get();
+            all.sort(
+                    Comparator.comparing(
+                            each -> !each.name().equals(first) && !managers.contains(each.name())));
+        }
         return all;
+    }
+
+    List<Machine> likely() {
+        return all().stream().limit(LIKELY).toList();
     }
 
     Optional<Machine> active() {

@@ -17,6 +17,7 @@ import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -67,25 +68,22 @@ public final class ApiClients {
 
     ClusterClient client(Machine machine, boolean socket) {
         Credentials own = certificate.credentials();
-        ApiRoutes.Place place = place(machine);
-        Route route =
-                direct ->
-                        open(machine, socket ? () -> routes.portOrSocket(machine, direct) : direct);
+        String host = address(machine);
         // A restart may change a machine's address. A record as the key would slow down the start.
         return clients.computeIfAbsent(
                 List.of(
                         machine.name(),
-                        place.host(),
-                        place.port(),
+                        host,
+                        machine.id(),
                         StoppedMachines.isRecorded(machine),
                         socket,
                         own.certificateText()),
                 _ ->
                         ClusterClient.of(
                                 own,
-                                place.host(),
-                                place.port(),
-                                route,
+                                host,
+                                port(),
+                                route(machine, socket),
                                 patience(machine, () -> true),
                                 policy()));
     }
@@ -137,21 +135,42 @@ public final class ApiClients {
         }
     }
 
-    private ApiRoutes.Place place(Machine machine) {
+    private Route route(Machine machine, boolean socket) {
+        return new Route() {
+            @Override
+            public Link open(Direct direct) throws IOException {
+                return ApiClients.this.open(
+                        machine, socket ? () -> routes.portOrSocket(machine, direct) : direct);
+            }
+
+            @Override
+            public InetSocketAddress locate(InetSocketAddress address) {
+                return routes.through(machine)
+                        .map(place -> new InetSocketAddress(place.host(), place.port()))
+                        .orElse(address);
+            }
+        };
+    }
+
+    private String address(Machine machine) {
         if (machine.addresses().isEmpty()) {
             stopped.requireRunning(machine);
         }
-        return routes.through(machine)
-                .orElseGet(() -> new ApiRoutes.Place(Apis.address(machine), port()));
+        return Apis.address(machine);
+    }
+
+    ApiRoutes.Place place(Machine machine) {
+        var own = new ApiRoutes.Place(address(machine), port());
+        limitIdleConnections(machine.name());
+        return routes.through(machine).orElse(own);
     }
 
     ClusterClient probe(Machine machine, Credentials credentials) {
-        ApiRoutes.Place place = place(machine);
         return ClusterClient.of(
                 credentials,
-                place.host(),
-                place.port(),
-                direct -> open(machine, direct),
+                address(machine),
+                port(),
+                route(machine, false),
                 briefPatience(machine),
                 ChangePolicy.READ_ONLY);
     }
@@ -208,7 +227,15 @@ public final class ApiClients {
 
     /// For a machine that the command can do without.
     Patience briefPatience(Machine machine) {
-        return waits.of(machine.name(), false, () -> true);
+        return briefPatience(machine, () -> true);
+    }
+
+    Patience briefPatience(Machine machine, BooleanSupplier wanted) {
+        return waits.of(machine.name(), false, wanted);
+    }
+
+    Duration promptTimeout() {
+        return waits.prompt();
     }
 
     void close() {

@@ -33,6 +33,12 @@ public final class ApiWaits {
         this.stop = stop;
     }
 
+    /// How long one of many nodes may take for a trivial request: 10 s with the default `--timeout`, and more with a longer one.
+    Duration prompt() {
+        return Duration.ofSeconds(
+                Math.clamp(timeout.toMinutes(), MIN_TIMEOUT.toSeconds(), STANDSTILL.toSeconds()));
+    }
+
     /// @param needed whether the command depends on this node
     /// @param wanted whether anybody still waits for the answer
     Patience of(String node, boolean needed, BooleanSupplier wanted) {

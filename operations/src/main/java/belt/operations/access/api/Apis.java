@@ -5,10 +5,12 @@ import belt.client.Credentials;
 import belt.client.NodeSummary;
 import belt.client.link.Patience;
 import belt.core.BeltException;
+import belt.operations.access.ssh.ApiRoutes;
 import belt.operations.workspace.invocation.Connections;
 import belt.operations.workspace.invocation.Reporter;
 import belt.operations.workspace.state.ClusterState;
 import belt.provider.Machine;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -47,8 +49,12 @@ public final class Apis implements Connections.Kept {
     /// @param selectors given with `--host`; empty for any node
     /// @param ownAddress the address of the node that belt itself runs on
     /// @param managersOnly whether the firewall is expected to block the workers, as for a pipeline
+    /// @param knownManagers the names of the managers when the cluster directory was last synchronized
     public record Targets(
-            List<String> selectors, Optional<String> ownAddress, boolean managersOnly) {}
+            List<String> selectors,
+            Optional<String> ownAddress,
+            boolean managersOnly,
+            Supplier<List<String>> knownManagers) {}
 
     private final ClusterState cluster;
     private final ApiClients clients;
@@ -92,7 +98,7 @@ public final class Apis implements Connections.Kept {
         return machine.addresses().getFirst();
     }
 
-    /// A machine's API. Nothing is sent yet, except to a server behind a router: that may be reached through SSH, as a node
+    /// A machine's API. Nothing is sent yet. A server behind a router may be reached through SSH, as a node
     /// that joined by itself is. Requests to a stopped machine say that it is.
     public ClusterClient of(Machine machine) {
         return clients.client(machine, clients.hasSocket(machine));
@@ -155,6 +161,30 @@ public final class Apis implements Connections.Kept {
     /// As {@link #answering}, for machines that are probably broken: each gets only a few seconds.
     public List<Reached> answeringPromptly(List<Machine> machines) throws InterruptedException {
         return pings.answeringPromptly(machines);
+    }
+
+    /// For a trivial request that tests whether one of many nodes hangs.
+    public Patience promptPatience() {
+        return Patience.of(ApiWaits.CONNECT, promptTimeout());
+    }
+
+    Duration promptTimeout() {
+        return clients.promptTimeout();
+    }
+
+    /// False until the cluster has certificates.
+    public boolean hasCredentials() {
+        return clients.certificate().isAvailable();
+    }
+
+    /// A manager among the few machines that most likely are one, without waiting for any other.
+    public Optional<Reached> findLikelyManager() throws InterruptedException {
+        return hasCredentials() ? pings.findManager(candidates.likely()) : Optional.empty();
+    }
+
+    /// Where a machine's TLS port is reached now. A tunnel is opened if the machine is behind a router.
+    public ApiRoutes.Place place(Machine machine) {
+        return clients.place(machine);
     }
 
     /// The machine that a docker command about the cluster goes to. For the active one only the connection is tested:

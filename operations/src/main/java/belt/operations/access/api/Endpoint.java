@@ -2,6 +2,7 @@ package belt.operations.access.api;
 
 import belt.client.ClusterClient;
 import belt.client.Credentials;
+import belt.client.NodeQuery;
 import belt.core.BeltException;
 import belt.operations.workspace.cluster.ClusterKeys;
 import belt.operations.workspace.cluster.MachineLabels;
@@ -80,7 +81,7 @@ public record Endpoint(Environment environment, ClusterState cluster, Machine ma
     /// The same, with certificates that were read already.
     public String version(Credentials credentials, Duration timeout) {
         try (var client = ClusterClient.of(credentials, Apis.address(machine), port(), timeout)) {
-            return client.system().version().engine();
+            return client.ask(NodeQuery.versions()).engine();
         }
     }
 }

@@ -2,6 +2,7 @@ package belt.operations.access.api;
 
 import belt.client.ClusterClient;
 import belt.client.link.Patience;
+import belt.core.BeltException;
 import belt.core.Fanout;
 import belt.core.Outcome;
 import belt.operations.access.api.Apis.Reached;
@@ -60,6 +61,24 @@ final class NodePings {
 
         return new FirstResponder<Reached>(machine -> pinged(machine, patience), Reached::rank)
                 .run(machines, Duration.ofMillis(HEAD_START.toMillis() / 2));
+    }
+
+    /// Like {@link #answering}, this treats a machine that refuses the operator as silent.
+    Optional<Reached> findManager(List<Machine> machines) throws InterruptedException {
+        var running = new AtomicBoolean(true);
+        try {
+            return new FirstResponder<Reached>(
+                            machine ->
+                                    pinged(machine, clients.briefPatience(machine, running::get)),
+                            Reached::rank)
+                    .run(machines, HEAD_START)
+                    .filter(Reached::manager);
+        } catch (BeltException e) {
+            out.detail(String.valueOf(e.getMessage()));
+            return Optional.empty();
+        } finally {
+            running.set(false);
+        }
     }
 
     List<Reached> answering(List<Machine> machines) throws InterruptedException {

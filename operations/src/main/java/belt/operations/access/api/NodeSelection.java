@@ -21,13 +21,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Chooses machines of a cluster by the operator's words. The cluster is queried only where a word needs it:
 /// `@managers`, `@workers`, and labels, which a node may have beside those of its machine.
 public final class NodeSelection {
-    private static final int ASKED = 16;
 
     private final ClusterState cluster;
     private final Supplier<Apis> apis;
@@ -194,24 +192,8 @@ public final class NodeSelection {
 
     /// Queries the active node and some others: a cluster of thousands that is down must not delay the operator.
     private Optional<List<NodeSummary>> nodes() throws InterruptedException {
-        String active = cluster.activeHost().orElse("");
-        List<Machine> machines =
-                cluster.inventory().machines().stream()
-                        .filter(machine -> !machine.addresses().isEmpty())
-                        .toList();
-        List<Machine> some =
-                Stream.concat(
-                                machines.stream().filter(each -> each.name().equals(active)),
-                                machines.stream().filter(each -> !each.name().equals(active)))
-                        .limit(ASKED)
-                        .toList();
         try {
-
-            for (Apis.Reached each : apis.get().answering(some)) {
-                if (each.manager()) {
-                    return Optional.of(each.client().nodes().list());
-                }
-            }
+            return apis.get().findLikelyManager().map(manager -> manager.client().nodes().list());
         } catch (BeltException.Unreachable e) {
             out.detail(String.valueOf(e.getMessage()));
         }

@@ -9,6 +9,7 @@ import belt.operations.workspace.invocation.Reporter;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.LongSupplier;
 
 /// Asks a cluster again and again until something holds, for as long as `--timeout` allows. Managers that elect a leader or
 /// restart are waited for, and slow ones are asked less often, so that they have time for the work itself.
@@ -20,11 +21,22 @@ public final class Polling {
     private final Duration timeout;
     private final Reporter out;
     private final StopRequest stop;
+    private final LongSupplier advances;
 
     public Polling(Duration timeout, Reporter out, StopRequest stop) {
+        this(timeout, out, stop, () -> 0);
+    }
+
+    private Polling(Duration timeout, Reporter out, StopRequest stop, LongSupplier advances) {
+        this.advances = advances;
         this.timeout = timeout;
         this.out = out;
         this.stop = stop;
+    }
+
+    /// The same with a timeout that starts again whenever the counter changes.
+    public Polling whileAdvancing(LongSupplier counter) {
+        return new Polling(timeout, out, stop, counter);
     }
 
     /// @return false after the timeout
@@ -44,6 +56,7 @@ public final class Polling {
         do {
             stop.check();
             long begun = System.nanoTime();
+            long before = advances.getAsLong();
             try {
                 if (condition.holds()) {
                     return true;
@@ -65,6 +78,9 @@ public final class Polling {
                 }
             }
             took = System.nanoTime() - begun;
+            if (advances.getAsLong() != before) {
+                deadline = Deadline.in(timeout);
+            }
         } while (deadline.pause(interval(System.nanoTime() - started, took)));
         return false;
     }

@@ -1,6 +1,7 @@
 package belt.operations.access.certificate;
 
 import belt.client.ClusterClient;
+import belt.client.NodeQuery;
 import belt.client.ServiceSummary;
 import belt.client.tls.CertificateDates;
 import belt.core.BeltException;
@@ -12,8 +13,10 @@ import belt.model.route.ProxyLabels;
 import belt.model.route.Route;
 import belt.model.state.HostCertificate;
 import belt.operations.access.api.Apis;
+import belt.operations.access.api.NodeQueries;
 import belt.operations.access.ssh.ApiRoutes;
 import belt.operations.workspace.cluster.StoppedMachines;
+import belt.operations.workspace.invocation.Reporter;
 import belt.operations.workspace.state.ClusterState;
 import belt.pki.CertificateRejected;
 import belt.pki.Operator;
@@ -46,7 +49,7 @@ public final class CertificateInspector {
 
     private final ClusterState cluster;
     private final InstantSource clock;
-    private final Supplier<ApiRoutes> routes;
+
     private final StoppedMachines stopped;
     private final int parallel;
     private final Supplier<Apis> apis;
@@ -54,13 +57,12 @@ public final class CertificateInspector {
     public CertificateInspector(
             ClusterState cluster,
             InstantSource clock,
-            Supplier<ApiRoutes> routes,
             Supplier<Apis> apis,
             StoppedMachines stopped,
             int parallel) {
         this.cluster = cluster;
         this.clock = clock;
-        this.routes = routes;
+
         this.apis = apis;
         this.stopped = stopped;
         this.parallel = parallel;
@@ -82,13 +84,18 @@ public final class CertificateInspector {
         Apis clients = apis.get();
         List<Machine> asked =
                 machines.stream().filter(machine -> !StoppedMachines.isRecorded(machine)).toList();
-        return collect(
-                clients.answering(asked).stream().map(Apis.Reached::machine).toList(),
-                machine ->
-                        clients.of(machine)
-                                .system()
-                                .findCertificateExpiry()
-                                .map(end -> CertificateStatus.ofNode(machine.name(), end, now())));
+        if (asked.isEmpty() || !clients.hasCredentials()) {
+            return List.of();
+        }
+        var found = new ArrayList<CertificateStatus>();
+        for (var outcome :
+                NodeQueries.open(clients, asked, Reporter.SILENT)
+                        .ask(NodeQuery.certificateExpiry())) {
+            if (outcome instanceof Outcome.Done<Optional<Instant>>(var name, var expiry)) {
+                expiry.ifPresent(end -> found.add(CertificateStatus.ofNode(name, end, now())));
+            }
+        }
+        return found;
     }
 
     /// The certificates that the proxy serves for HTTPS routes, and those that it lacks.
@@ -285,13 +292,8 @@ public final class CertificateInspector {
             return CertificateStatus.silent(machine.name(), "the machine has no address");
         }
         String address = machine.addresses().getFirst();
-        X509Certificate seen;
-        try (var route = routes.get()) {
-            ApiRoutes.Place place =
-                    route.through(machine)
-                            .orElseGet(() -> new ApiRoutes.Place(address, route.port()));
-            seen = PresentedCertificate.of(place.host(), place.port());
-        }
+        ApiRoutes.Place place = apis.get().place(machine);
+        X509Certificate seen = PresentedCertificate.of(place.host(), place.port());
         var status = CertificateStatus.of(machine.name(), CertificateStatus.Kind.SERVER, seen, now);
         if (ca != null && !isIssuedBy(seen, ca)) {
             return status.withProblem("not issued by this cluster's CA");

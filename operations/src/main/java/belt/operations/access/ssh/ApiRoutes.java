@@ -21,9 +21,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -41,9 +40,7 @@ public final class ApiRoutes implements AutoCloseable {
     private final Environment environment;
     private final Reporter out;
     private final StopRequest stop;
-    private final Map<String, Optional<PortTunnel>> byMachine = new ConcurrentHashMap<>();
-    private final Map<String, Deadline> failed = new ConcurrentHashMap<>();
-    private final Queue<PortTunnel> opened = new ConcurrentLinkedQueue<>();
+    private final Map<String, Tunnel> tunnels = new ConcurrentHashMap<>();
     private final Map<String, NodeSocket> sockets = new ConcurrentHashMap<>();
     private @Nullable ClusterSsh shared;
 
@@ -74,16 +71,54 @@ public final class ApiRoutes implements AutoCloseable {
                 || port() != ClusterClient.PORT) {
             return Optional.empty();
         }
-        Optional<PortTunnel> tunnel = byMachine.getOrDefault(machine.name(), Optional.empty());
-        boolean lost = tunnel.isPresent() && !tunnel.get().session().isConnected();
-        Deadline retry = failed.get(machine.name());
-        if (lost || !byMachine.containsKey(machine.name()) || (retry != null && retry.passed())) {
-            failed.remove(machine.name());
-            tunnel = answersDirectly(machine) ? Optional.empty() : open(machine);
-            tunnel.ifPresent(opened::add);
-            byMachine.put(machine.name(), tunnel);
+        return tunnels.computeIfAbsent(machine.name(), _ -> new Tunnel()).locate(machine);
+    }
+
+    /// The tunnel to one server, which is opened on demand. Its lock is held during a login, so closing never waits for it.
+    private final class Tunnel {
+        private final ReentrantLock lock = new ReentrantLock();
+        private volatile @Nullable PortTunnel open;
+        private Deadline retry = Deadline.in(Duration.ZERO);
+        private boolean direct;
+        private boolean recentlyUsed;
+
+        Optional<Place> locate(Machine machine) {
+            lock.lock();
+            try {
+                recentlyUsed = true;
+                PortTunnel known = open;
+                if (!direct && (known == null ? retry.passed() : !known.session().isConnected())) {
+                    close();
+                    direct = answersDirectly(machine);
+                    open = direct ? null : open(machine).orElse(null);
+                    retry = Deadline.in(open == null ? RETRY_INTERVAL : Duration.ZERO);
+                }
+                return Optional.ofNullable(open)
+                        .map(each -> new Place(PortTunnel.HOST, each.port()));
+            } finally {
+                lock.unlock();
+            }
         }
-        return tunnel.map(each -> new Place(PortTunnel.HOST, each.port()));
+
+        /// A tunnel that was located since the last call stays, because its user may be about to connect.
+        void closeIfIdle() {
+            if (lock.tryLock()) {
+                try {
+                    PortTunnel known = open;
+                    if (!recentlyUsed && known != null && known.forward().isIdle()) {
+                        close();
+                    }
+                    recentlyUsed = false;
+                } finally {
+                    lock.unlock();
+                }
+            }
+        }
+
+        void close() {
+            Optional.ofNullable(open).ifPresent(PortTunnel::close);
+            open = null;
+        }
     }
 
     /// A router that forwards another port to a server's sshd may forward the API's to another server.
@@ -106,7 +141,7 @@ public final class ApiRoutes implements AutoCloseable {
             return Optional.of(
                     PortTunnel.open(sharedSsh(), machine, PortTunnel.HOST, ClusterClient.PORT));
         } catch (BeltException e) {
-            failed.put(machine.name(), Deadline.in(RETRY_INTERVAL));
+
             out.detail(machine.name() + ": no API through SSH: " + e.getMessage());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -177,14 +212,15 @@ public final class ApiRoutes implements AutoCloseable {
                 .withRemedy("belt repair " + machine.name());
     }
 
-    /// Ends the SSH sessions to sockets that carry no connection.
+    /// Ends the SSH sessions that carry no connection.
     public void closeIdle() {
+        tunnels.values().forEach(Tunnel::closeIfIdle);
         sockets.values().forEach(NodeSocket::closeIfIdle);
     }
 
     @Override
     public void close() {
-        opened.forEach(PortTunnel::close);
+        tunnels.values().forEach(Tunnel::close);
         sockets.values().forEach(NodeSocket::close);
     }
 }

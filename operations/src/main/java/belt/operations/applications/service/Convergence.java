@@ -30,6 +30,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -47,14 +48,17 @@ public final class Convergence {
     /// The longest time for which the running tasks of a service in a crash loop are watched for another failure.
     private static final Duration LOOP_MONITOR = Duration.ofSeconds(30);
 
+    private final AtomicLong advances = new AtomicLong();
     private final Polling polling;
     private final InstantSource clock;
     private final Apis apis;
     private final Reporter out;
 
     /// @param apis finds a manager for every poll: the previous one may be gone
-    public Convergence(Apis apis, Polling polling, InstantSource clock, Reporter out) {
-        this.polling = polling;
+    /// @param extendsTimeout whether the timeout starts again when more tasks run than ever before
+    public Convergence(
+            Apis apis, Polling polling, boolean extendsTimeout, InstantSource clock, Reporter out) {
+        this.polling = extendsTimeout ? polling.whileAdvancing(advances::get) : polling;
         this.clock = clock;
         this.apis = apis;
         this.out = out;
@@ -230,6 +234,7 @@ public final class Convergence {
         private final Stability stableInLoop = new Stability();
         private final ServiceWatch watch = new ServiceWatch();
         private String name;
+        private long mostRunning;
 
         /// Whether its update was paused at every look, the first one too.
         private boolean pausedBefore = true;
@@ -264,6 +269,10 @@ public final class Convergence {
             }
             ServiceTasks tasks = poll.tasksOf(now);
             ServiceVerdict verdict = watch.observe(tasks, clock.instant());
+            if (tasks.counts().running() > mostRunning) {
+                mostRunning = tasks.counts().running();
+                advances.incrementAndGet();
+            }
             boolean hasError = verdict.isFailing() || verdict.cause() == ServiceCause.RESTARTING;
             last = tasks.text() + (hasError ? " (" + verdict.text() + ")" : "");
             // an update that had paused before is no failure once all tasks run as the spec says

@@ -19,7 +19,7 @@ record ServicePoll(
                         ? List.of(client.services().require(names.getFirst()))
                         : client.services().requireAll(names);
         return new ServicePoll(
-                client, services, client.tasks().upToDate(services), new NodeIndex(client));
+                client, services, client.tasks().progress(services), new NodeIndex(client));
     }
 
     ServiceTasks tasksOf(ServiceSummary service) {

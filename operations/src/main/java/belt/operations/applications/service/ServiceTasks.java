@@ -68,7 +68,11 @@ public record ServiceTasks(
 
     private long globalSlots(ClusterClient client, NodeIndex nodes) {
         if (bySlot.isEmpty()) {
-            return awaitsNodes(nodes) || !eligibleHosts(client).isEmpty() ? -1 : 0;
+            return Convergence.isUpdating(service)
+                            || awaitsNodes(nodes)
+                            || !eligibleHosts(client).isEmpty()
+                    ? -1
+                    : 0;
         }
         long slots = completed() + count(state -> state != TaskState.COMPLETE);
         List<String> failedOn =

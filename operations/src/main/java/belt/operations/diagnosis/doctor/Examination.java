@@ -277,8 +277,7 @@ public final class Examination {
 
         var members = new ArrayList<Known>();
         List<Outcome<Known>> outcomes =
-                new NodeSurvey(cluster, apis, clock, limits.parallel(), depth == Depth.BRIEF, out)
-                        .run(machines);
+                new NodeSurvey(cluster, apis, clock, depth == Depth.BRIEF, out).run(machines);
         var problems = new LinkedHashMap<Machine, BeltException>();
         for (int i = 0; i < outcomes.size(); i++) {
             switch (outcomes.get(i)) {

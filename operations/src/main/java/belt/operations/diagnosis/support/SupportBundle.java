@@ -17,18 +17,19 @@ import belt.operations.diagnosis.doctor.Diagnosis;
 import belt.operations.diagnosis.doctor.Examination;
 import belt.operations.workspace.invocation.Limits;
 import belt.provider.Machine;
+import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
@@ -45,7 +46,12 @@ public final class SupportBundle {
     private final Apis apis;
     private final Examination examination;
     private final Limits limits;
-    private final Map<String, String> files = new ConcurrentSkipListMap<>();
+    private final Set<String> names = new ConcurrentSkipListSet<>();
+
+    /// Guarded by the object's lock. Each text is written at once, because those of all nodes do not fit in memory.
+    private @Nullable ZipOutputStream zip;
+
+    private volatile @Nullable IOException failure;
 
     public SupportBundle(Apis apis, Examination examination, Limits limits) {
         this.apis = apis;
@@ -61,25 +67,36 @@ public final class SupportBundle {
         }
     }
 
-    /// Adds a text, such as the operator's own log.
-    public void add(String name, String text) {
-        files.put(name, Redaction.text(text));
+    private void add(String name, String text) {
+        byte[] redacted = Redaction.text(text).getBytes(StandardCharsets.UTF_8);
+        synchronized (this) {
+            try {
+                ZipOutputStream open = Objects.requireNonNull(zip);
+                open.putNextEntry(new ZipEntry(name));
+                open.write(redacted);
+                open.closeEntry();
+                names.add(name);
+            } catch (IOException e) {
+                failure = e;
+            }
+        }
     }
 
     /// Asks the managers about the cluster, and each of these machines about itself.
-    public void collect(List<Machine> machines) throws InterruptedException {
+    private void collect(List<Machine> machines) throws InterruptedException {
         cluster();
         List<Fanout.Job<Machine>> jobs =
                 machines.stream()
                         .map(each -> new Fanout.Job<>(each.name(), () -> node(each)))
                         .toList();
 
-        for (Outcome<Machine> outcome : new Fanout(limits.parallel()).run(jobs)) {
+        for (Outcome<Machine> outcome :
+                new Fanout(limits.parallel()).run(jobs, () -> failure == null, _ -> {})) {
             if (outcome instanceof Outcome.Failed<Machine>(var node, var problem)) {
                 add("nodes/" + node + "/silent.txt", problem.getMessage() + "\n");
             }
         }
-        files.put("doctor.txt", doctor(machines));
+        add("doctor.txt", doctor(machines));
     }
 
     private void cluster() throws InterruptedException {
@@ -87,7 +104,7 @@ public final class SupportBundle {
         try {
             client = apis.manager().client();
         } catch (BeltException e) {
-            files.put("cluster.txt", "no manager is responding: " + e.getMessage() + "\n");
+            add("cluster.txt", "no manager is responding: " + e.getMessage() + "\n");
             return;
         }
         document("cluster.json", () -> client.documents().cluster().members());
@@ -125,7 +142,7 @@ public final class SupportBundle {
         if (services.stream().mapToLong(ServiceSummary::estimatedTasks).sum() <= MAX_TASKS) {
             return client.documents().tasks();
         }
-        files.put(
+        add(
                 "tasks.txt",
                 "tasks.json is incomplete: for large services, it lists only the newest tasks in each state\n");
         return services.stream()
@@ -149,7 +166,7 @@ public final class SupportBundle {
     private Machine node(Machine machine) {
         String folder = "nodes/" + machine.name() + "/";
         ClusterClient client = apis.of(machine);
-        client.ping();
+        client.ping(apis.promptPatience());
         text(folder + "node.json", () -> client.system().report("/belt/v1/node"));
         text(folder + "raft.json", () -> client.system().report("/belt/v1/raft"));
         text(folder + "networks.json", () -> client.system().report("/belt/v1/diagnosis"));
@@ -198,21 +215,33 @@ public final class SupportBundle {
         try {
             add(name, read.get());
         } catch (BeltException e) {
-            files.put(name, "could not be read: " + e.getMessage() + "\n");
+            add(name, "could not be read: " + e.getMessage() + "\n");
         }
     }
 
     /// Writes the file, readable for its owner only.
     ///
+    /// @param own further texts by name, such as the operator's log
     /// @throws BeltException.OperationFailed if it exists or cannot be written
-    public void write(Path file) {
-        try (OutputStream out = Files.newOutputStream(file, StandardOpenOption.CREATE_NEW);
-                var zip = new ZipOutputStream(out)) {
-            Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
-            for (Map.Entry<String, String> each : files.entrySet()) {
-                zip.putNextEntry(new ZipEntry(each.getKey()));
-                zip.write(each.getValue().getBytes(StandardCharsets.UTF_8));
-                zip.closeEntry();
+    public void write(Path file, Map<String, String> own, List<Machine> machines)
+            throws InterruptedException {
+        try {
+            Files.createFile(
+                    file,
+                    PosixFilePermissions.asFileAttribute(
+                            PosixFilePermissions.fromString("rw-------")));
+            try (var open =
+                    new ZipOutputStream(new BufferedOutputStream(Files.newOutputStream(file)))) {
+                zip = open;
+                own.forEach(this::add);
+                collect(machines);
+                IOException failed = failure;
+                if (failed != null) {
+                    throw failed;
+                }
+            } catch (IOException | InterruptedException | RuntimeException e) {
+                Files.deleteIfExists(file);
+                throw e;
             }
         } catch (IOException e) {
             throw new BeltException.OperationFailed(
@@ -222,6 +251,6 @@ public final class SupportBundle {
 
     /// The names of the collected files.
     public List<String> names() {
-        return List.copyOf(files.keySet());
+        return List.copyOf(names);
     }
 }

@@ -58,6 +58,22 @@ public final class ManagerSearch {
         if (nodes.isEmpty()) {
             return Managers.NONE;
         }
+        Optional<List<NodeSummary>> listed =
+                findNodes(
+                        apis
+                                .findLikelyManager()
+                                .filter(each -> !each.standing().leaderless())
+                                .stream()
+                                .toList());
+        if (listed.isPresent()) {
+            MachineNodes mapping = apis.machineNodes(listed.get());
+            List<Machine> followers =
+                    listed.get().stream()
+                            .filter(node -> node.manager() && !node.leader())
+                            .flatMap(node -> mapping.findMachine(node).stream())
+                            .toList();
+            return confirmed(listed.get(), followers, apis.answering(followers));
+        }
         int asked = Math.min(SOME, nodes.size());
         var answering = new ArrayList<>(apis.answering(nodes.subList(0, asked)));
         Optional<List<NodeSummary>> known = findNodes(answering);

@@ -8,7 +8,6 @@ import belt.core.BeltException;
 import belt.core.Deadline;
 import belt.model.health.ServiceCause;
 import belt.model.route.ProxyLabels;
-import belt.operations.applications.relocation.Forecast;
 import belt.operations.applications.service.ServiceWatch;
 import belt.operations.workspace.invocation.Reporter;
 import java.time.Duration;
@@ -52,7 +51,7 @@ final class DepartingTasks {
 
         Budget(ServiceSummary service) {
             name = service.name();
-            allowed = Forecast.keepsData(service.spec()) ? 1 : Math.max(1, service.desired() / 4);
+            allowed = Evacuation.mayLack(service);
         }
     }
 

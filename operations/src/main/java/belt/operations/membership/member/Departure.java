@@ -5,6 +5,7 @@ import belt.client.NodeSummary;
 import belt.core.BeltException;
 import belt.core.Deadline;
 import belt.core.NameRanges;
+import belt.core.Outcome;
 import belt.model.Availability;
 import belt.model.ContainerSpec;
 import belt.model.NodeSpec;
@@ -14,21 +15,24 @@ import belt.operations.access.api.DnsWithdrawer;
 import belt.operations.access.api.Polling;
 import belt.operations.workspace.cluster.OperateProblem;
 import belt.operations.workspace.invocation.Reporter;
+import belt.provider.Machine;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
-/// Takes many nodes out of the cluster for good. It drains as many at a time as their services can spare, and removes each node when it is
-/// empty. An instance is used once, by one thread.
+/// Removes many machines from a running cluster. It drains as many nodes at a time as their services can spare, removes each when it is empty,
+/// and deletes their machines in batches. An instance is used once, by one thread.
 public final class Departure {
     /// Bounds the size of each poll.
     private static final int MAX_DRAINING = 200;
@@ -36,11 +40,13 @@ public final class Departure {
     /// How long after their stop grace period the tasks of a node count as hanging. A replaced proxy keeps serving for half of this time.
     private static final Duration STOP_MARGIN = Duration.ofMinutes(1);
 
-    /// Learns what becomes of each node.
-    public interface Listener {
-        void left(List<NodeSummary> nodes) throws InterruptedException;
+    /// Each deletion rewrites the inventory and may list the provider's machines, so their number does not grow with the cluster.
+    private static final int DELETIONS = 8;
 
-        void stays(NodeSummary node, BeltException reason);
+    /// Deletes a batch of machines.
+    @FunctionalInterface
+    public interface Deletion {
+        List<Outcome<Machine>> run(List<String> names) throws InterruptedException;
     }
 
     private final Apis apis;
@@ -82,10 +88,22 @@ public final class Departure {
         this.stopMargin = Collections.min(List.of(STOP_MARGIN, timeout.dividedBy(2)));
     }
 
-    /// @param nodes nodes that get no new tasks
+    /// @param nodes the nodes of the machines; they must not get new tasks
     /// @param drain the change that drains a node
-    public void run(List<NodeSummary> nodes, UnaryOperator<NodeSpec> drain, Listener listener)
+    /// @return one outcome for each machine
+    public List<Outcome<Machine>> run(
+            List<String> machines,
+            List<NodeSummary> nodes,
+            Function<NodeSummary, String> machineOf,
+            UnaryOperator<NodeSpec> drain,
+            Deletion deletion)
             throws InterruptedException {
+        if (nodes.isEmpty()) {
+            return deletion.run(machines);
+        }
+        var outcomes = new ArrayList<Outcome<Machine>>();
+        var deletable = new LinkedHashSet<>(machines);
+        nodes.stream().map(machineOf).forEach(deletable::remove);
         // Demoting a live manager before a dead one could cost the quorum.
         demote(nodes.stream().filter(node -> !node.reachable()).toList());
         boolean managesDns = dns.withdraw(nodes);
@@ -109,7 +127,10 @@ public final class Departure {
                 });
         while (!remaining.isEmpty()) {
             Round round = awaitRound();
-            round.blocked().forEach((id, reason) -> listener.stays(finish(id), reason));
+            round.blocked()
+                    .forEach((id, reason) ->
+                            outcomes.add(
+                                    new Outcome.Failed<>(machineOf.apply(finish(id)), reason)));
             demote(round.drain().stream().filter(NodeSummary::reachable).toList());
             changes.changeAll(round.drain(), drain);
             for (NodeSummary node : round.drain()) {
@@ -121,9 +142,14 @@ public final class Departure {
                 dns.withdraw(round.remove());
             }
             changes.removeAll(round.remove());
-            round.remove().forEach(node -> finish(node.id()));
-            listener.left(round.remove());
+            round.remove().forEach(node -> deletable.add(machineOf.apply(finish(node.id()))));
+            if (!deletable.isEmpty()
+                    && (remaining.isEmpty() || deletable.size() * DELETIONS >= machines.size())) {
+                outcomes.addAll(deletion.run(List.copyOf(deletable)));
+                deletable.clear();
+            }
         }
+        return outcomes;
     }
 
     private void demote(List<NodeSummary> nodes) throws InterruptedException {

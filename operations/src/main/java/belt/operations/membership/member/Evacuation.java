@@ -10,6 +10,7 @@ import belt.core.Fanout;
 import belt.model.Availability;
 import belt.model.NodeSpec;
 import belt.model.ServiceVolumes;
+import belt.model.UpdateConfig;
 import belt.model.route.ProxyLabels;
 import belt.operations.access.api.Apis;
 import belt.operations.access.api.DnsWithdrawer;
@@ -28,6 +29,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -65,6 +67,19 @@ public final class Evacuation {
         this.polling = polling;
         this.prompt = prompt;
         this.out = out;
+    }
+
+    /// How many tasks a service may lack during drains: a quarter of the tasks, or one if replicas have data.
+    /// A higher update parallelism raises this, but never to all tasks.
+    public static long mayLack(ServiceSummary service) {
+        long share =
+                service.spec().replicated() && Forecast.keepsData(service.spec())
+                        ? 1
+                        : service.desired() / 4;
+        long parallelism =
+                Objects.requireNonNullElse(service.spec().update(), UpdateConfig.DEFAULT)
+                        .parallelism();
+        return Math.max(1, Math.min(service.desired() - 1, Math.max(share, parallelism)));
     }
 
     /// Whether an earlier evacuation did not end.

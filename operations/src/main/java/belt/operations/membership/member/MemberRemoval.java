@@ -6,9 +6,11 @@ import belt.core.BeltException;
 import belt.core.Fanout;
 import belt.core.Outcome;
 import belt.core.StopRequest;
+import belt.model.Availability;
 import belt.operations.Progress;
 import belt.operations.access.api.Apis;
 import belt.operations.access.api.MachineNodes;
+import belt.operations.workspace.cluster.OutcomeSummary;
 import belt.operations.workspace.invocation.Reporter;
 import belt.provider.Machine;
 import java.util.ArrayList;
@@ -50,12 +52,40 @@ public final class MemberRemoval {
         this.mapping = apis.machineNodes(nodes);
     }
 
-    /// Demotes managers, before anything is removed.
-    public void demote() throws InterruptedException {
-        if (nodes.stream().noneMatch(NodeSummary::manager)) {
-            return;
-        }
-        for (NodeSummary node : nodes) {
+    /// Several working nodes are drained first, because together they may run all replicas of a service. A single one is not, so that a
+    /// service that cannot move never prevents a removal.
+    ///
+    /// @return one outcome for each machine
+    public List<Outcome<Machine>> run(
+            List<String> machines, Departure departure, Departure.Deletion deletion)
+            throws InterruptedException {
+        List<NodeSummary> current =
+                machines.stream().flatMap(name -> mapping.findOfMachine(name).stream()).toList();
+        List<NodeSummary> drained =
+                current.stream().filter(NodeSummary::ready).count() > 1 ? current : List.of();
+        Set<String> departing = drained.stream().map(NodeSummary::id).collect(Collectors.toSet());
+        List<NodeSummary> others =
+                nodes.stream().filter(node -> !departing.contains(node.id())).toList();
+        demote(others);
+        changes.changeAll(
+                drained.stream()
+                        .filter(node -> node.availability() == Availability.ACTIVE)
+                        .toList(),
+                spec -> spec.withAvailability(Availability.PAUSE));
+        drained.forEach(node -> progress.state(mapping.nameOf(node), "leaving the cluster"));
+        List<Outcome<Machine>> outcomes =
+                departure.run(
+                        machines,
+                        drained,
+                        mapping::nameOf,
+                        spec -> spec.withAvailability(Availability.DRAIN),
+                        deletion);
+        forget(others, OutcomeSummary.values(outcomes));
+        return outcomes;
+    }
+
+    private void demote(List<NodeSummary> others) throws InterruptedException {
+        for (NodeSummary node : others) {
             if (node.manager()) {
                 stop.check();
                 progress.state(node.hostname(), "demoting");
@@ -65,10 +95,11 @@ public final class MemberRemoval {
     }
 
     /// Removes the nodes of removed machines, so that their tasks are rescheduled before the nodes count as down.
-    public void forget(Collection<Machine> removed) throws InterruptedException {
+    private void forget(List<NodeSummary> others, Collection<Machine> removed)
+            throws InterruptedException {
         Set<String> gone = removed.stream().map(Machine::name).collect(Collectors.toSet());
         List<NodeSummary> left =
-                nodes.stream().filter(node -> gone.contains(mapping.nameOf(node))).toList();
+                others.stream().filter(node -> gone.contains(mapping.nameOf(node))).toList();
         if (left.isEmpty()) {
             return;
         }

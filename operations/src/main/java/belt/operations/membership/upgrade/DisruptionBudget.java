@@ -1,17 +1,14 @@
 package belt.operations.membership.upgrade;
 
 import belt.client.ClusterClient;
-import belt.client.ServiceSummary;
 import belt.client.TaskGroup;
-import belt.model.UpdateConfig;
-import belt.operations.applications.relocation.Forecast;
 import belt.operations.membership.member.DrainWaiter;
+import belt.operations.membership.member.Evacuation;
 import belt.operations.membership.upgrade.NodeUpgradePlan.Step;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 
 /// Chooses nodes that can be drained together while every service keeps most of its tasks. It reads each service and node once, so a new one
@@ -28,18 +25,6 @@ final class DisruptionBudget implements Waves.Budget {
 
     DisruptionBudget(ClusterClient client) {
         this.client = client;
-    }
-
-    /// A quarter of the tasks, or one if replicas have data. A higher update parallelism raises this, but never to all tasks.
-    private static long mayLack(ServiceSummary service) {
-        long share =
-                service.spec().replicated() && Forecast.keepsData(service.spec())
-                        ? 1
-                        : service.desired() / 4;
-        long parallelism =
-                Objects.requireNonNullElse(service.spec().update(), UpdateConfig.DEFAULT)
-                        .parallelism();
-        return Math.max(1, Math.min(service.desired() - 1, Math.max(share, parallelism)));
     }
 
     @Override
@@ -68,7 +53,8 @@ final class DisruptionBudget implements Waves.Budget {
             client.services().list().stream()
                     .filter(service -> !service.isJob())
                     .forEach(service ->
-                            spare.put(service.id(), mayLack(service) - service.missing()));
+                            spare.put(
+                                    service.id(), Evacuation.mayLack(service) - service.missing()));
         }
         List<String> ids =
                 candidates.stream()

@@ -6,9 +6,12 @@ import belt.core.Outcome;
 import belt.operations.workspace.state.ClusterState;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /// Summarises the outcomes of many nodes.
 public final class OutcomeSummary {
@@ -27,11 +30,15 @@ public final class OutcomeSummary {
 
     /// Keeps the names of those that failed as `@last-failed`.
     public static void remember(ClusterState cluster, List<? extends Outcome<?>> outcomes) {
-        cluster.lastFailed(
-                outcomes.stream()
-                        .filter(each -> each instanceof Outcome.Failed<?>)
-                        .map(Outcome::node)
-                        .toList());
+        cluster.lastFailed(List.copyOf(failed(outcomes)));
+    }
+
+    /// The names of those that failed, in their order.
+    public static Set<String> failed(List<? extends Outcome<?>> outcomes) {
+        return outcomes.stream()
+                .filter(each -> each instanceof Outcome.Failed<?>)
+                .map(Outcome::node)
+                .collect(Collectors.toCollection(LinkedHashSet::new));
     }
 
     /// Fails if any failed: with the failure itself if it is the only node, else with all of them grouped by reason.

@@ -10,5 +10,11 @@ import org.jspecify.annotations.Nullable;
 /// @param names how many names patterns may make
 /// @param canary how many nodes go first, all of which have to succeed
 /// @param failures begin no more once more nodes than this have failed; null for no limit
+/// @param timeoutGiven whether the operator chose the timeout
 public record Limits(
-        int parallel, Duration timeout, int names, int canary, @Nullable FailLimit failures) {}
+        int parallel,
+        Duration timeout,
+        int names,
+        int canary,
+        @Nullable FailLimit failures,
+        boolean timeoutGiven) {}

@@ -11,12 +11,23 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import org.assertj.core.api.Assertions;
 import org.junit.jupiter.api.Test;
 
 class ApiWaitsTest implements Reporter {
 
     private final List<String> said = new ArrayList<>();
+
+    @Test
+    void theTimeoutStartsAgainWithEachAdvance() throws InterruptedException {
+        var polls = new AtomicLong();
+        var polling =
+                new Polling(Duration.ofMillis(300), this, StopRequest.NEVER)
+                        .whileAdvancing(polls::get);
+        assertThat(polling.until(() -> polls.incrementAndGet() == 15)).isTrue();
+        assertThat(polling.until(() -> false)).isFalse();
+    }
 
     @Test
     void aNodeThatIsNeededIsWaitedForUntilTheTimeoutAndNamed() {

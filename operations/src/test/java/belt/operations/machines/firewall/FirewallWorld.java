@@ -65,7 +65,7 @@ public final class FirewallWorld implements AutoCloseable, Reporter {
                         nobody(),
                         StopRequest.NEVER,
                         Access.READ_WRITE,
-                        new Limits(4, Duration.ofMinutes(1), 1000, 0, null),
+                        new Limits(4, Duration.ofMinutes(1), 1000, 0, null, true),
                         new Invocation.Selection(Optional.empty(), List.of()),
                         false,
                         List.of("test"),

@@ -44,7 +44,7 @@ class ClusterProvidersTest {
                                 InstantSource.system(),
                                 InputStream.nullInputStream(),
                                 terminal),
-                        new Limits(1, Duration.ZERO, 1, 0, null),
+                        new Limits(1, Duration.ZERO, 1, 0, null, true),
                         StopRequest.NEVER);
         providers.acceptOwn("pool", Map.of("hosts", "own"));
 

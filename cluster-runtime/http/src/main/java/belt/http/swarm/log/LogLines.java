@@ -9,12 +9,14 @@ import java.io.OutputStream;
 import java.net.URLEncoder;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.IntConsumer;
@@ -224,17 +226,28 @@ final class LogLines implements LogSource.Sink {
 
     /// Copies the stream until its end.
     void copyTo(OutputStream out) throws IOException, InterruptedException {
-        for (byte[] next = take(); next != null; next = take()) {
+        copyTo(out, Duration.ofNanos(Long.MAX_VALUE));
+    }
+
+    /// @param silence the stream ends as incomplete if no node sends anything for this long
+    void copyTo(OutputStream out, Duration silence) throws IOException, InterruptedException {
+        for (byte[] next = take(silence); next != null; next = take(silence)) {
             resumeIfCaughtUp();
             out.write(next);
         }
     }
 
-    private byte @Nullable [] take() throws InterruptedException {
+    private byte @Nullable [] take(Duration silence) throws InterruptedException {
         lock.lockInterruptibly();
         try {
             while (ready.isEmpty() && !ended) {
-                arrived.await();
+                if (!arrived.await(silence.toNanos(), TimeUnit.NANOSECONDS)) {
+                    finish(
+                            List.of(
+                                    "the remaining nodes sent nothing for "
+                                            + silence.toSeconds()
+                                            + " s"));
+                }
             }
             if (ready.isEmpty()) {
                 return null;

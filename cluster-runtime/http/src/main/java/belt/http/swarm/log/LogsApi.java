@@ -37,6 +37,9 @@ public final class LogsApi {
     private static final int MAX_NAMED_TASKS = 10;
     private static final Duration RETRY_INTERVAL = Duration.ofMillis(500);
 
+    /// A node whose engine hangs stays connected, but never finishes its logs.
+    private static final Duration MAX_SILENCE = Duration.ofMinutes(1);
+
     private final LeaderGate gate;
     private final LogSource source;
     private final InstantSource clock;
@@ -170,7 +173,7 @@ public final class LogsApi {
 
         long number = source.open(byNode, missing, wanted, lines);
         try {
-            lines.copyTo(out);
+            lines.copyTo(out, MAX_SILENCE);
         } finally {
             source.cancel(number);
         }

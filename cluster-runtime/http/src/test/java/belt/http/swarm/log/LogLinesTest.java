@@ -7,6 +7,7 @@ import belt.model.ServiceId;
 import belt.model.TaskId;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.function.IntConsumer;
@@ -25,6 +26,15 @@ class LogLinesTest {
 
     private static void chunk(LogLines lines, String text) {
         lines.chunk(NODE, TASK_ID, 1, text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    @Test
+    void endsAsIncompleteWhenANodeNeverFinishes() throws Exception {
+        var silent = new LogLines(new ServiceId("web"), false, false, false);
+        var written = new ByteArrayOutputStream();
+        silent.copyTo(written, Duration.ofMillis(1));
+        assertThat(written.toString(StandardCharsets.UTF_8))
+                .contains("incomplete log stream", "sent nothing");
     }
 
     @Test

@@ -1,0 +1,200 @@
+package belt.operations.access.api;
+
+import belt.client.ClusterClient;
+import belt.client.NodeInfo;
+import belt.client.NodeQuery;
+import belt.client.SessionClient;
+import belt.client.SessionClient.Answer;
+import belt.client.SessionClient.Question;
+import belt.core.BeltException;
+import belt.core.Fanout;
+import belt.core.Outcome;
+import belt.operations.workspace.cluster.OutcomeSummary;
+import belt.operations.workspace.invocation.Reporter;
+import belt.provider.Machine;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
+
+/// Asks many nodes the same questions. A short first request finds out which of them respond, so that nodes that are dead or hang delay a
+/// command only once. Workers of a large cluster are asked through the leader. Not thread-safe.
+public final class NodeQueries {
+    /// Up to this many machines are asked directly, which needs no leader.
+    private static final int FEW = 32;
+
+    /// Bounds the size of the leader's responses.
+    private static final int BATCH = 500;
+
+    private static final int PARALLEL_BATCHES = 8;
+
+    private final Apis apis;
+    private final List<Machine> machines;
+    private final Reporter out;
+    private final Map<String, NodeInfo> relayed = new LinkedHashMap<>();
+    private final Map<String, String> versions = new HashMap<>();
+    private final Map<String, BeltException> silent = new HashMap<>();
+
+    private NodeQueries(Apis apis, List<Machine> machines, Reporter out) {
+        this.apis = apis;
+        this.machines = machines;
+        this.out = out;
+    }
+
+    public static NodeQueries open(Apis apis, List<Machine> machines, Reporter out)
+            throws InterruptedException {
+        return open(apis, machines, machines.size() > FEW ? machines : List.of(), out);
+    }
+
+    /// @param relayable those of the machines that the leader may ask
+    public static NodeQueries open(
+            Apis apis, List<Machine> machines, List<Machine> relayable, Reporter out)
+            throws InterruptedException {
+        var queries = new NodeQueries(apis, machines, out);
+        try {
+            if (!relayable.isEmpty()) {
+                queries.findRelayed(relayable);
+            }
+        } catch (BeltException e) {
+            queries.noteLeaderFailure(e);
+        }
+        queries.pingOthers();
+        return queries;
+    }
+
+    private void findRelayed(List<Machine> relayable) throws InterruptedException {
+        Apis.Reached manager = apis.manager();
+        MachineNodes nodes = apis.machineNodes(manager.client().nodes().list());
+        var ids = new LinkedHashMap<String, String>();
+        for (Machine machine : relayable) {
+            nodes.findOfMachine(machine.name())
+                    .filter(node -> node.ready() && !node.manager())
+                    .ifPresent(node -> ids.put(machine.name(), node.id()));
+        }
+        List<Fanout.Job<Map<String, Answer<NodeInfo>>>> jobs =
+                batches(ids, NodeQuery.info()).stream()
+                        .map(batch ->
+                                new Fanout.Job<>(
+                                        "leader",
+                                        () ->
+                                                manager.client()
+                                                        .sessions()
+                                                        .ask(batch, apis.promptTimeout())))
+                        .toList();
+        for (var answers : OutcomeSummary.values(new Fanout(PARALLEL_BATCHES).run(jobs))) {
+            answers.forEach((name, answer) -> {
+                if (answer.outcome() instanceof Outcome.Done<NodeInfo>(_, var info)) {
+                    relayed.put(name, info);
+                    versions.put(name, info.version());
+                }
+            });
+        }
+    }
+
+    private void pingOthers() throws InterruptedException {
+        for (Outcome<String> outcome :
+                askDirectly(
+                        relayed.keySet(),
+                        machine -> apis.of(machine).ping(apis.promptPatience()).version())) {
+            switch (outcome) {
+                case Outcome.Done<String>(var name, var version) -> versions.put(name, version);
+                case Outcome.Failed<String>(var name, var problem) -> silent.put(name, problem);
+            }
+        }
+    }
+
+    /// The version of a machine's beltd; empty if it did not respond or is too old to report it.
+    public String version(String machine) {
+        return versions.getOrDefault(machine, "");
+    }
+
+    /// @return one outcome for each machine, in their order
+    public <T> List<Outcome<T>> ask(NodeQuery<T> query) throws InterruptedException {
+        return ask(query, Relayed::value, machine -> apis.of(machine).ask(query));
+    }
+
+    /// An answer that came through the leader.
+    ///
+    /// @param age how long ago the question was sent
+    /// @param within the node responded at most this long after that
+    public record Relayed<T>(
+            Machine machine, NodeInfo info, T value, Duration age, Duration within) {}
+
+    /// @param direct asks a machine that the leader does not reach
+    public <T, R> List<Outcome<R>> ask(
+            NodeQuery<T> query, Function<Relayed<T>, R> convert, Function<Machine, R> direct)
+            throws InterruptedException {
+        var outcomes = new HashMap<String, Outcome<R>>();
+        silent.forEach((name, problem) -> outcomes.put(name, new Outcome.Failed<>(name, problem)));
+        var ids = new LinkedHashMap<String, String>();
+        relayed.forEach((name, info) -> ids.put(name, info.id()));
+        try {
+            for (Map<String, Question<T>> batch : batches(ids, query)) {
+                SessionClient leader = apis.recentManager().sessions();
+                long sentNanos = System.nanoTime();
+                Map<String, Answer<T>> answers = leader.ask(batch, apis.promptTimeout());
+                for (Machine machine : machines) {
+                    String name = machine.name();
+                    if (answers.get(name)
+                            instanceof Answer<T>(Outcome.Done<T>(_, var value), var within)) {
+                        var answer =
+                                new Relayed<>(
+                                        machine,
+                                        Objects.requireNonNull(relayed.get(name)),
+                                        value,
+                                        Duration.ofNanos(System.nanoTime() - sentNanos),
+                                        within);
+                        outcomes.put(name, new Outcome.Done<>(name, convert.apply(answer)));
+                    } else if (answers.get(name)
+                                    instanceof Answer<T>(Outcome.Failed<T>(_, var problem), _)
+                            && !(problem instanceof BeltException.Unreachable)) {
+                        outcomes.put(name, new Outcome.Failed<>(name, problem));
+                    }
+                }
+            }
+        } catch (BeltException e) {
+            noteLeaderFailure(e);
+        }
+        askDirectly(outcomes.keySet(), direct)
+                .forEach(outcome -> outcomes.put(outcome.node(), outcome));
+        return machines.stream()
+                .map(machine -> Objects.requireNonNull(outcomes.get(machine.name())))
+                .toList();
+    }
+
+    private <R> List<Outcome<R>> askDirectly(Set<String> except, Function<Machine, R> request)
+            throws InterruptedException {
+        return new Fanout(ClusterClient.MAX_CONCURRENT_REQUESTS)
+                .run(
+                        machines.stream()
+                                .filter(machine -> !except.contains(machine.name()))
+                                .map(machine ->
+                                        new Fanout.Job<>(
+                                                machine.name(), () -> request.apply(machine)))
+                                .toList());
+    }
+
+    /// @param ids node IDs by machine name
+    private static <T> List<Map<String, Question<T>>> batches(
+            Map<String, String> ids, NodeQuery<T> query) {
+        return ids.entrySet().stream()
+                .gather(Gatherers.windowFixed(BATCH))
+                .map(batch ->
+                        batch.stream()
+                                .collect(
+                                        Collectors.toMap(
+                                                Map.Entry::getKey,
+                                                each -> new Question<>(each.getValue(), query))))
+                .toList();
+    }
+
+    private void noteLeaderFailure(BeltException problem) {
+        out.detail("cannot ask the nodes through the leader: " + problem.getMessage());
+    }
+}
