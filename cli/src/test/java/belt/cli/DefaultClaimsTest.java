@@ -288,6 +288,22 @@ class DefaultClaimsTest {
     }
 
     @Test
+    void aRestoreNamesTheVolumeThatItWouldReplaceOnItsTarget() throws IOException {
+        deploy(
+                0,
+                """
+                services: {db: {image: db, volumes: ['data:/data', 'log:/log'], deploy: {QUICK}}}
+                volumes: {log: {}, data: {x-belt: {backup: {repository: /backups, password: key}}}}
+                secrets: {key: {content: password}}
+                """,
+                "");
+        joinHolder("other", new LocalVolume("shop_log", false, null, false));
+        belt(10, "volume restore -y shop_data other");
+        assertThat(run.err)
+                .contains("other has a volume shop_log with other data, which is replaced");
+    }
+
+    @Test
     void aMoveWithoutACopyWarnsAboutOutdatedAndUncheckedData() {
         VolumeIdentity first = VolumeIdentity.create();
         joinHolder("older", new LocalVolume("data", false, first, false));

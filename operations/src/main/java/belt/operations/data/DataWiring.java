@@ -132,7 +132,6 @@ public final class DataWiring {
         return new GroupMove(
                 access.apis(),
                 handover,
-                context.prompt(),
                 workspace.risks(),
                 context.out(),
                 context.interrupts(),

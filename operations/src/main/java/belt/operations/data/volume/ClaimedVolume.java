@@ -8,6 +8,7 @@ import belt.core.BeltException;
 import belt.core.ClaimLabel;
 import belt.core.NaturalOrder;
 import belt.core.Nearest;
+import belt.model.LocalVolume;
 import belt.model.Mount;
 import belt.model.NodeState;
 import belt.model.NodeVolumes;
@@ -119,6 +120,13 @@ public record ClaimedVolume(
 
     public String name() {
         return claim.volume();
+    }
+
+    /// Whether a copy is what an earlier move or restore of the same data set has left behind.
+    boolean supersedes(LocalVolume copy) {
+        return claim.identity() != null
+                && copy.identity() != null
+                && claim.identity().isNewerThan(copy.identity());
     }
 
     /// Whether its node can be asked for the data.

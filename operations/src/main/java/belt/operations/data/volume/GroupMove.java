@@ -11,7 +11,6 @@ import belt.model.StagedCopy;
 import belt.model.VolumeIdentity;
 import belt.operations.Progress;
 import belt.operations.access.api.Apis;
-import belt.operations.workspace.invocation.Prompt;
 import belt.operations.workspace.invocation.Reporter;
 import belt.operations.workspace.invocation.Risk;
 import belt.operations.workspace.invocation.Risks;
@@ -43,7 +42,6 @@ public final class GroupMove {
 
     private final Apis apis;
     private final VolumeHandover handover;
-    private final Prompt prompt;
     private final Risks risks;
     private final Reporter out;
     private final StopRequest stop;
@@ -59,7 +57,6 @@ public final class GroupMove {
     public GroupMove(
             Apis apis,
             VolumeHandover handover,
-            Prompt prompt,
             Risks risks,
             Reporter out,
             StopRequest stop,
@@ -69,7 +66,6 @@ public final class GroupMove {
             Supplier<Progress> display) {
         this.apis = apis;
         this.handover = handover;
-        this.prompt = prompt;
         this.risks = risks;
         this.out = out;
         this.stop = stop;
@@ -135,18 +131,10 @@ public final class GroupMove {
         Optional<VolumeSummary> other = target.findVolume(name);
         target.requireUnused(name);
         if (other.isPresent()
-                && !prompt.accepts(Risk.DATA_LOSS)
                 && target.hasFiles(other.get().mountpoint())
                 && (original.isEmpty() || !(isEarlierCopy(volume) || hasOnlyShippedFiles(name)))) {
-            risks.accept(
-                    target.name()
-                            + " has a volume "
-                            + name
-                            + " with other data, which "
-                            + (original.isEmpty()
-                                    ? "its tasks would use"
-                                    : "is replaced, and deleted after " + RetainedCopy.RETENTION),
-                    Risk.DATA_LOSS);
+            risks.acceptByName(
+                    describeOtherData(target.name(), name, original.isPresent()), Risk.DATA_LOSS);
         }
         if (original.isPresent()) { // otherwise no task has created it yet
             String directory = original.get().mountpoint();
@@ -162,18 +150,22 @@ public final class GroupMove {
         }
     }
 
+    static String describeOtherData(String node, String volume, boolean replaced) {
+        return node
+                + " has a volume "
+                + volume
+                + " with other data, which "
+                + (replaced
+                        ? "is replaced, and deleted after " + RetainedCopy.RETENTION
+                        : "its tasks would use");
+    }
+
     private boolean hasOnlyShippedFiles(String volume) {
         return target.findReported(volume).filter(LocalVolume::hasOnlyShippedFiles).isPresent();
     }
 
-    /// Whether the target has what an earlier move or restore of the same data set left there.
     private boolean isEarlierCopy(ClaimedVolume volume) {
-        VolumeIdentity claimed = volume.claim().identity();
-        return claimed != null
-                && target.findReported(volume.name())
-                        .map(LocalVolume::identity)
-                        .filter(claimed::isNewerThan)
-                        .isPresent();
+        return target.findReported(volume.name()).filter(volume::supersedes).isPresent();
     }
 
     private void requireClaimedCopy(ClaimedVolume volume) throws InterruptedException {

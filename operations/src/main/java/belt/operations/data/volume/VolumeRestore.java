@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Restores a snapshot together with those that were taken at the same moment. They are staged beside the present data, so tasks stop only
@@ -148,7 +149,7 @@ public final class VolumeRestore {
     }
 
     /// What the operator has to accept; empty if the volumes have no data in this cluster yet.
-    public Optional<String> findLoss() {
+    public Optional<String> findLoss() throws InterruptedException {
         List<ClaimedVolume> leaving = Stream.concat(group.stream(), moved().stream()).toList();
         return affected().isEmpty()
                 ? Optional.empty()
@@ -161,10 +162,40 @@ public final class VolumeRestore {
                                         : "; so is everything that containers wrote to "
                                                 + String.join(", ", lost())
                                                 + ", for which there is no backup")
+                                + describeReplaced(leaving)
                                 + VolumeMove.findLoss(leaving)
                                         .filter(_ -> changesNode())
                                         .map(loss -> "; " + loss)
                                         .orElse(""));
+    }
+
+    /// The unrelated volumes of the same names on the target, each after a semicolon.
+    private String describeReplaced(List<ClaimedVolume> leaving) throws InterruptedException {
+        if (!changesNode()) {
+            return "";
+        }
+        NodeVolumes there =
+                apis.manager()
+                        .client()
+                        .volumes()
+                        .reported()
+                        .getOrDefault(target.id(), NodeVolumes.NONE);
+        return leaving.stream()
+                .distinct()
+                .filter(each ->
+                        there.find(each.name())
+                                .filter(copy ->
+                                        !copy.empty()
+                                                && !copy.hasOnlyShippedFiles()
+                                                && !each.supersedes(copy))
+                                .isPresent())
+                .map(each ->
+                        "; "
+                                + GroupMove.describeOtherData(
+                                        target.hostname(),
+                                        each.name(),
+                                        !lost().contains(each.name())))
+                .collect(Collectors.joining());
     }
 
     /// @return the restored volumes
