@@ -7,9 +7,11 @@ import belt.model.ServiceSpec;
 import belt.model.ServiceVolumes;
 import belt.model.setting.BackupSettings;
 import belt.model.setting.KeepPolicy;
+import belt.model.setting.RecoveryPolicy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -107,6 +109,21 @@ class ComposeBackupsTest {
         assertThat(run.err).doesNotContain("to avoid the pause");
         assertThat(backups().getFirst().retention()).isEqualTo(KeepPolicy.ofLast(3));
         assertThat(backups().getFirst().drill()).isNull();
+    }
+
+    @Test
+    void automaticRecoveryCanBeTurnedOnAndOff() throws IOException {
+        String file =
+                "services: {db: {image: hello, volumes: ['rows:/rows']}}\nvolumes: {rows: {x-belt: {backup: {repository: /backups, password: key%s}}}}";
+        write(file.formatted(", recover: {max_age: 30s}"));
+        compose(2, "up -d");
+        write(file.formatted(", recover: {max_age: 2h}"));
+        compose(0, "up -d");
+        assertThat(spec("rows-backup").settings().recovery())
+                .contains(new RecoveryPolicy(Duration.ofHours(2), Duration.ofMinutes(1)));
+        write(file.formatted(""));
+        compose(0, "up -d");
+        assertThat(spec("rows-backup").settings().recovery()).isEmpty();
     }
 
     @Test

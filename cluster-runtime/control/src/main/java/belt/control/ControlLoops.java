@@ -12,6 +12,7 @@ import belt.control.ops.StateMigration;
 import belt.control.ops.TaskCapacity;
 import belt.control.orchestrator.Orchestrator;
 import belt.control.reaper.Reaper;
+import belt.control.recovery.VolumeRecoveries;
 import belt.control.scale.Autoscaler;
 import belt.control.scale.UsageSurveys;
 import belt.control.schedule.JobSchedules;
@@ -92,6 +93,7 @@ public final class ControlLoops implements AutoCloseable {
                 driver(store, proposer, clock, outbox -> new ConstraintEnforcer(outbox, clock)),
                 driver(store, proposer, clock, outbox -> new JobSchedules(outbox, clock)),
                 driver(store, proposer, clock, outbox -> new VolumeMoves(outbox, clock)),
+                driver(store, proposer, clock, outbox -> new VolumeRecoveries(outbox, clock)),
                 driver(store, proposer, clock, IngressNetwork::new),
                 driver(store, proposer, clock, outbox -> new RootRotationReconciler(outbox, clock)),
                 driver(store, proposer, clock, StateMigration::new));

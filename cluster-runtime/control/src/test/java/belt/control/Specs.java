@@ -35,12 +35,23 @@ import belt.model.TaskRuntime;
 import belt.model.TaskSpec;
 import belt.model.UpdateConfig;
 import belt.model.UpdateOrder;
+import belt.model.VolumeClaim;
+import belt.model.backup.BackupEvent;
+import belt.model.backup.BackupScope;
+import belt.model.backup.BackupStatus;
+import belt.model.backup.VolumeSnapshot;
+import belt.model.setting.BackupSettings;
+import belt.model.setting.Claims;
+import belt.model.setting.RecoveryPolicy;
 import belt.pki.ClusterCa;
 import belt.pki.JoinToken;
+import belt.store.Action;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -324,6 +335,65 @@ public final class Specs {
     /// The node with a beltd that also reports and verifies its volumes.
     public static Node withVolumes(Node node) {
         return withFeatures(node, List.of(), NodeDescription.CLAIMS, NodeDescription.VOLUMES);
+    }
+
+    /// A node that can run backup jobs and repository requests.
+    public static Node withBackups(Node node) {
+        return withFeatures(
+                node,
+                List.of(),
+                Stream.concat(
+                                Stream.of(NodeDescription.CLAIMS, NodeDescription.VOLUMES),
+                                ContainerFeatures.CURRENT.supported().stream())
+                        .toArray(String[]::new));
+    }
+
+    /// A backup job that is not due for years.
+    public static ServiceSpec backupJob(String volume, String repository, RecoveryPolicy policy) {
+        ServiceSpec job =
+                ServiceSpec.ofProcess(volume + "-backup", List.of("true"))
+                        .withMode(new ServiceMode.ReplicatedJob(1, 1))
+                        .withLabel("belt.schedule", "0 0 29 2 *");
+        return job.withSettings(
+                        job.settings()
+                                .withBackup(
+                                        new BackupSettings(
+                                                volume,
+                                                repository,
+                                                0,
+                                                "",
+                                                "",
+                                                Duration.ZERO,
+                                                Duration.ZERO,
+                                                Duration.ZERO))
+                                .withRecovery(policy))
+                .withClaims(Claims.NONE.declaring(List.of(volume)));
+    }
+
+    /// Records a successful backup.
+    public static Action backedUp(
+            VolumeClaim claim, String repository, String snapshot, Instant time) {
+        String volume = claim.volume();
+        var saved =
+                new VolumeSnapshot(
+                        snapshot,
+                        time,
+                        volume,
+                        BackupScope.UNKNOWN,
+                        Objects.requireNonNull(claim.identity()).id(),
+                        snapshot,
+                        volume,
+                        VolumeSnapshot.Pass.SINGLE,
+                        1,
+                        1,
+                        true,
+                        false);
+        return new Action.PutResource(
+                BackupStatus.KIND.encode(
+                        volume,
+                        BackupStatus.initial(repository)
+                                .after(volume, new BackupEvent.Saved(List.of(saved)))),
+                Action.ANY_VERSION);
     }
 
     /// A service with one replica that mounts named volumes.

@@ -11,6 +11,7 @@ import belt.model.schedule.Schedule;
 import belt.model.setting.BackupSettings;
 import belt.model.setting.Claims;
 import belt.model.setting.Parsed;
+import belt.model.setting.RecoveryPolicy;
 import belt.model.setting.RunState;
 import java.util.HashMap;
 import java.util.List;
@@ -108,6 +109,17 @@ public final class ServiceSettings implements MapEncoded {
     /// Absent for jobs of early versions; see {@link belt.model.ServiceSpec#backup}.
     public Parsed<BackupSettings> backup() {
         return backup;
+    }
+
+    /// Empty unless this is the backup job of a volume with automatic recovery.
+    public Optional<RecoveryPolicy> recovery() {
+        return backupVolume == null ? Optional.empty() : parse(labels, RecoveryPolicy::of).find();
+    }
+
+    public ServiceSettings withRecovery(RecoveryPolicy policy) {
+        var changed = new HashMap<>(labels);
+        changed.putAll(policy.labels());
+        return new ServiceSettings(changed);
     }
 
     /// The volume that the service backs up, if it is a backup job.

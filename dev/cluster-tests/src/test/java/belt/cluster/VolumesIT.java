@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 @Tag("full")
 class VolumesIT extends SharedCluster {
     /// This host's PostgreSQL with its libraries, and a shell.
-    private static final String IMAGE =
+    static final String IMAGE =
             """
             bin=$(ls -d /usr/lib/postgresql/*/bin | tail -n 1)
             mkdir -p root/{bin,etc,data,tmp}; chmod 1777 root/tmp; chown 70 root/data; chmod 700 root/data
@@ -23,7 +23,7 @@ class VolumesIT extends SharedCluster {
             tar -c -C root . >postgres.tar
             """;
 
-    private static final String FILE =
+    static final String FILE =
             """
             services:
               db:

@@ -14,6 +14,8 @@ import belt.operations.data.volume.ClaimedVolume;
 import belt.operations.data.volume.GroupMove;
 import belt.operations.data.volume.LegacyRestore;
 import belt.operations.data.volume.MoveNode;
+import belt.operations.data.volume.NodeRecovery;
+import belt.operations.data.volume.PowerCheck;
 import belt.operations.data.volume.RetainedCopies;
 import belt.operations.data.volume.ServiceRestart;
 import belt.operations.data.volume.VolumeDeletion;
@@ -97,6 +99,20 @@ public final class DataWiring {
                 context.out(),
                 job,
                 target);
+    }
+
+    public PowerCheck powerCheck() {
+        return new PowerCheck(access.apis(), workspace.providers(), context.out());
+    }
+
+    public NodeRecovery nodeRecovery() {
+        return new NodeRecovery(
+                access.apis(),
+                powerCheck(),
+                access.polling(),
+                convergence(),
+                workspace.risks(),
+                context.out());
     }
 
     public ClusterBackup clusterBackup() {

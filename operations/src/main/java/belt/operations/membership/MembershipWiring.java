@@ -229,6 +229,7 @@ public final class MembershipWiring {
                 machines.provisioning(Progress.NONE),
                 evacuation(),
                 new DataWiring(context).mover(() -> new StageProgress(progress)),
+                new DataWiring(context).nodeRecovery(),
                 context.out(),
                 progress);
     }

@@ -8,6 +8,8 @@ import belt.cli.command.Spec;
 import belt.core.BeltException;
 import belt.model.group.GroupLabels;
 import belt.operations.access.AccessWiring;
+import belt.operations.data.DataWiring;
+import belt.operations.data.volume.PowerCheck;
 import belt.operations.machines.MachinesWiring;
 import belt.operations.machines.machine.StoredGroups;
 import belt.operations.up.UpWiring;
@@ -31,7 +33,8 @@ final class Autoscale implements Command {
                 .note(
                         "The autoscaler keeps each worker group that belt up has applied between its minimum and maximum size. It"
                                 + " replaces failed workers, adds machines when tasks are waiting for capacity, and removes"
-                                + " unneeded machines. See belt help autoscale.");
+                                + " unneeded machines. It also confirms that a machine is off before its volumes are recovered"
+                                + " automatically. See belt help autoscale.");
     }
 
     @Override
@@ -45,7 +48,10 @@ final class Autoscale implements Command {
         var controller = new UpWiring(context).groupController();
         return Execution.planned(call, () -> controller.plan().planned())
                 .run(() -> {
-                    if (rules.groups().isEmpty()) {
+                    if (rules.groups().isEmpty()
+                            && call.io().variable(GroupLabels.OWN_NODE).isEmpty()
+                            && PowerCheck.watchedVolumes(call.apis().manager().client())
+                                    .isEmpty()) {
                         throw new BeltException.NotFound(
                                         FileProblem.NO_GROUPS,
                                         "cluster "
@@ -71,8 +77,14 @@ final class Autoscale implements Command {
                                                 + " machines in "
                                                 + group.pattern());
                     }
+                    Thread power =
+                            Thread.ofVirtual()
+                                    .name("power-check")
+                                    .start(new DataWiring(context).powerCheck()::watch);
                     try (var _ = call.interrupts().during(call.again())) {
                         controller.run(LockedRun.toPlan(call, context, "cluster autoscale"));
+                    } finally {
+                        power.interrupt();
                     }
                 });
     }

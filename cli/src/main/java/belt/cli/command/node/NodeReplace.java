@@ -12,7 +12,9 @@ import belt.client.ClusterClient;
 import belt.client.NodeSummary;
 import belt.core.BeltException;
 import belt.operations.access.AccessWiring;
+import belt.operations.data.DataWiring;
 import belt.operations.data.volume.ClaimedVolume;
+import belt.operations.data.volume.RecoveryPlan;
 import belt.operations.data.volume.VolumeMove;
 import belt.operations.membership.MembershipWiring;
 import belt.operations.membership.member.NodeReplacement;
@@ -31,19 +33,26 @@ import java.util.List;
 final class NodeReplace implements Command {
     private final Opt<Boolean> moveVolumes =
             Opt.flag("--move-volumes").help("move the claimed volumes of OLD to NEW");
+    private final Opt<Boolean> allowEmpty =
+            Opt.flag("--allow-empty")
+                    .help("continue if a restored service has another volume without a snapshot");
+    private final Opt<Boolean> assumeOff =
+            Opt.flag("--assume-off")
+                    .help("state that OLD is off if its provider cannot confirm it");
 
     @Override
     public Spec spec() {
         return Spec.of(Spec.Group.NODES, "node replace", "Replace a node with another machine")
                 .arguments("OLD NEW")
-                .options(moveVolumes)
+                .options(moveVolumes, allowEmpty, assumeOff)
                 .example(
                         "belt node replace node2 node5",
                         "transfer node2's labels, role and tasks to node5")
                 .note(
                         "Create NEW first with belt create. belt demotes OLD if it is a manager, moves its tasks"
                                 + " and removes it from the cluster. The old machine remains until you run belt rm. If the"
-                                + " command is interrupted, run it again to resume. Leaving a volume behind on OLD requires"
+                                + " command is interrupted, run it again to resume. If OLD is down, its volumes are restored"
+                                + " on NEW from their last snapshots. Restoring a volume or leaving one behind requires"
                                 + " --accept-risk data-loss.");
     }
 
@@ -69,17 +78,19 @@ final class NodeReplace implements Command {
         }
         new MembershipWiring(clusterContext).replacementChecks().requireFree(old, next);
         new MembershipWiring(clusterContext).replacementChecks().requireDaemon(next);
+        RecoveryPlan lost = RecoveryPlan.of(manager, old, next.name(), call.has(assumeOff));
         var guard =
                 new RelocationGuard(
                         call,
                         new MembershipWiring(clusterContext)
                                 .replacementChecks()
-                                .relocation(old, next, call.has(moveVolumes)));
+                                .relocation(old, next, call.has(moveVolumes), lost.volumes()));
         List<VolumeMove> moves =
                 !call.has(moveVolumes)
                         ? List.of()
                         : ClaimedVolume.list(manager).stream()
                                 .filter(each -> each.claim().nodeId().equals(old.id()))
+                                .filter(each -> !lost.volumes().contains(each.name()))
                                 .map(each -> new VolumeMove(each, next.name()))
                                 .toList();
         moves.forEach(VolumeMove::check);
@@ -96,6 +107,7 @@ final class NodeReplace implements Command {
                                         .map(Phrase::value)
                                         .toList()));
         moves.forEach(move -> changes.add(move.planned()));
+        changes.addAll(lost.planned(call.io().clock().instant()));
         changes.add(
                 PlannedChange.remove(
                                 "node",
@@ -106,6 +118,10 @@ final class NodeReplace implements Command {
                 .guarded(() -> {
                     guard.show();
                     ReplacementChecks.requireMovable(old, next, guard.relocation());
+                    if (!call.has(allowEmpty)) {
+                        lost.requireSnapshots();
+                    }
+                    new DataWiring(clusterContext).nodeRecovery().confirm(lost, next);
                     guard.ask();
                 })
                 .asking("Replace node " + old.hostname() + " with " + next.name() + "?")
@@ -116,7 +132,7 @@ final class NodeReplace implements Command {
                                 old.hostname(),
                                 next,
                                 each -> {
-                                    each.run(old, next, moves, guard.relocation());
+                                    each.run(old, next, moves, lost, guard.relocation());
                                 }));
     }
 
@@ -143,6 +159,8 @@ final class NodeReplace implements Command {
                 clusterContext,
                 "belt node replace "
                         + (call.has(moveVolumes) ? "--move-volumes " : "")
+                        + (call.has(allowEmpty) ? "--allow-empty " : "")
+                        + (call.has(assumeOff) ? "--assume-off " : "")
                         + old
                         + " "
                         + next.name(),

@@ -151,6 +151,7 @@ public final class HealthMonitor implements AutoCloseable {
             checkNodes(view, reachable, now, found::add);
             checkServices(view, now, found::add);
             checkDns(view, found::add);
+            new RecoveryRules(view, now, found::add).check();
             return true;
         });
         notifier.errors()

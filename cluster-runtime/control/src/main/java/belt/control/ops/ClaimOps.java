@@ -43,7 +43,7 @@ public final class ClaimOps {
     }
 
     /// Tasks that use another copy are stopped in the same transaction.
-    private static Stream<Action> actions(View view, ClaimChange change) {
+    public static Stream<Action> actions(View view, ClaimChange change) {
         var put = new Action.PutClaim(changed(view, change), change.version());
         boolean sameCopy =
                 change.identity() == null

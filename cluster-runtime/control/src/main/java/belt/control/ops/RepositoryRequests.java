@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Optional;
 
 /// The requests and results that are stored for the jobs that work on a backup repository.
-final class RepositoryRequests {
+public final class RepositoryRequests {
     private RepositoryRequests() {}
 
     /// Empty for other tasks, and until the client that created the job has stored its request.
@@ -32,7 +32,7 @@ final class RepositoryRequests {
     }
 
     /// Removes what is stored for a service, and anything that was written for another one during its removal.
-    static List<Action> removedWith(View view, ServiceId service) {
+    public static List<Action> removedWith(View view, ServiceId service) {
         var actions = new ArrayList<Action>();
         for (var kind : List.of(RepositoryRequest.KIND, SnapshotPage.KIND)) {
             for (var stored : view.resources(kind)) {

@@ -9,6 +9,22 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 class DataSimulationTest {
     @Test
+    void aRecoveryNeverCreatesASecondWriter() throws InterruptedException {
+        long first = Long.getLong("belt.seed", 1);
+        long count = Long.getLong("belt.seeds", 40);
+        long recoveries = 0;
+        for (long seed = first; seed < first + count; seed++) {
+            try {
+                recoveries += new RecoverySimulation(seed).run();
+            } catch (AssertionError | RuntimeException e) {
+                throw new AssertionError("-Dbelt.seed=" + seed + " fails", e);
+            }
+        }
+        // The end of each schedule recovers at most three.
+        assertThat(recoveries).as("recovered volumes").isGreaterThanOrEqualTo(count / 10 * 35);
+    }
+
+    @Test
     void noTaskStartsOnAnEmptyOrStaleCopy() throws InterruptedException {
         long first = Long.getLong("belt.seed", 1);
         long count = Long.getLong("belt.seeds", 2_000);

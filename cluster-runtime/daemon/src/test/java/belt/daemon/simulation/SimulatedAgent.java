@@ -11,6 +11,7 @@ import belt.model.ServiceVolumes;
 import belt.model.Task;
 import belt.model.TaskState;
 import belt.model.TaskVolume;
+import belt.model.backup.RepositoryRequest;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -80,7 +81,11 @@ final class SimulatedAgent {
             if (!ready.getAsBoolean()) {
                 continue;
             }
-            if (task.desired().after(TaskState.RUNNING)) {
+            if (cluster.store
+                    .read(view -> view.resource(RepositoryRequest.KIND, task.serviceId().value()))
+                    .isPresent()) {
+                fetch(task, ready.getAsBoolean());
+            } else if (task.desired().after(TaskState.RUNNING)) {
                 running.remove(task.number());
                 cluster.end(task, TaskState.SHUTDOWN);
             } else if (task.state() == TaskState.RUNNING) {
@@ -91,6 +96,20 @@ final class SimulatedAgent {
                 start(task, opened);
             }
         }
+    }
+
+    /// The id of a snapshot is its content.
+    private void fetch(Task task, boolean succeeds) {
+        cluster.store
+                .read(view -> view.find(RepositoryRequest.KIND, task.serviceId().value()))
+                .filter(_ -> succeeds)
+                .ifPresent(request ->
+                        request.fetches()
+                                .forEach(each ->
+                                        disk.stage(
+                                                each.identity(),
+                                                Long.parseLong(each.snapshot().id()))));
+        cluster.end(task, succeeds ? TaskState.COMPLETE : TaskState.FAILED);
     }
 
     private void start(Task task, Consumer<String> opened) throws InterruptedException {

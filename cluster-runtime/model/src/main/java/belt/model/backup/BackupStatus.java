@@ -23,7 +23,10 @@ public record BackupStatus(
         BackupEvent.@Nullable Drilled proven,
         BackupEvent.@Nullable Drilled drillFailure) {
     public static final ResourceType<BackupStatus> KIND =
-            new ResourceType<>("backup-status", BackupStatus.class, ResourceAccess.INTERNAL);
+            new ResourceType<>(
+                    "backup-status",
+                    BackupStatus.class,
+                    ResourceAccess.of(ResourceAccess.Level.READ, ResourceAccess.Level.LEADER));
 
     public static BackupStatus initial(String repository) {
         return of(repository, "", null);

@@ -27,7 +27,9 @@ public enum ProblemKind {
     WEBHOOK_FAILING,
     DNS_FAILING,
     NODE_CLONED,
-    BACKUP_DRILL_FAILED;
+    BACKUP_DRILL_FAILED,
+    VOLUME_RECOVERED,
+    RECOVERY_BLOCKED;
 
     /// The name in the API, metrics and alerts, such as `node-down`.
     public String id() {

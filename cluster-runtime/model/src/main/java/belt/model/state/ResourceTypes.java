@@ -6,8 +6,10 @@ import belt.model.NodeVolumes;
 import belt.model.PortUse;
 import belt.model.ResourceType;
 import belt.model.backup.BackupStatus;
+import belt.model.backup.PowerOff;
 import belt.model.backup.RepositoryRequest;
 import belt.model.backup.SnapshotPage;
+import belt.model.backup.VolumeRecovery;
 import belt.model.dns.DnsSettings;
 import belt.model.dns.DnsStatus;
 import belt.model.dns.DnsWithdrawal;
@@ -50,6 +52,8 @@ public final class ResourceTypes {
                     RepositoryRequest.KIND,
                     RootSuccession.KIND,
                     SnapshotPage.KIND,
+                    PowerOff.KIND,
+                    VolumeRecovery.KIND,
                     StackReleases.KIND);
 
     private ResourceTypes() {}

@@ -10,6 +10,7 @@ import belt.model.TaskRuntime;
 import belt.model.setting.BackupSettings;
 import belt.model.setting.DrillSettings;
 import belt.model.setting.KeepPolicy;
+import belt.model.setting.RecoveryPolicy;
 import belt.operations.applications.stack.BackupSpecs;
 import belt.operations.applications.stack.StackSpec;
 import java.nio.file.Path;
@@ -288,11 +289,34 @@ record BackupConverter(Namespace names) {
                         .put("replicated-job", "deploy", "mode")
                         .put("none", "deploy", "restart_policy", "condition");
         ServiceSpec spec = new ServiceConverter(names, job, service).convert();
+        if (backup.has("recover")) {
+            spec =
+                    spec.withSettings(
+                            spec.settings().withRecovery(recovery(key, backup.object("recover"))));
+        }
         return BackupSpecs.withSettings(
                 spec.withoutLabel(StackSpec.IMAGE_LABEL)
                         .changeTask(
                                 task -> task.withNetworks(List.of()).withRuntime(TaskRuntime.EXEC)),
                 settings);
+    }
+
+    private RecoveryPolicy recovery(String key, JsonObject recover) {
+        var policy =
+                new RecoveryPolicy(
+                        Durations.parse(recover.text("max_age")),
+                        recover.has("after")
+                                ? Durations.parse(recover.text("after"))
+                                : RecoveryPolicy.DEFAULT_AFTER);
+        if (policy.maxAge().compareTo(policy.after()) <= 0) {
+            throw names.invalidVolume(
+                    key,
+                    "recover.max_age must be longer than recover.after ("
+                            + Durations.text(policy.after())
+                            + "), got "
+                            + recover.text("max_age"));
+        }
+        return policy;
     }
 
     private boolean pauses(String key) {

@@ -63,7 +63,8 @@ final class ExtensionKeys {
                             Map.entry("keep", ExtensionKeys::keep),
                             Map.entry("drill", CRON),
                             Map.entry("drill_timeout", Shape.DURATION),
-                            Map.entry("schedule", ExtensionKeys::schedule)));
+                            Map.entry("schedule", ExtensionKeys::schedule),
+                            Map.entry("recover", ExtensionKeys::recover)));
 
     static final Shape VOLUME =
             Shape.keys(
@@ -88,6 +89,13 @@ final class ExtensionKeys {
         List.of("repository", "password")
                 .forEach(key -> part.require(part.entries(List.of()), key));
         return backup;
+    }
+
+    private static Object recover(YamlNode part) {
+        Object recover =
+                Shape.keys(Map.of("max_age", Shape.DURATION, "after", Shape.DURATION)).read(part);
+        part.require(part.entries(List.of()), "max_age");
+        return recover;
     }
 
     private static String repository(String text) {

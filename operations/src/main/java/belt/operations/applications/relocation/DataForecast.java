@@ -102,10 +102,15 @@ final class DataForecast {
     void failOver(PlannedNode node) {
         for (VolumeGroup group : claims.groupsOn(node)) {
             if (group.volumes().stream().allMatch(volume -> canRecreate(volume, group, node))) {
-                group.volumes().forEach(claims::release);
-                recreated.addAll(group.volumes());
+                recreate(group.volumes());
             }
         }
+    }
+
+    /// These volumes are filled again on another node.
+    void recreate(List<String> volumes) {
+        volumes.forEach(claims::release);
+        recreated.addAll(volumes);
     }
 
     private boolean canRecreate(String volume, VolumeGroup group, PlannedNode node) {

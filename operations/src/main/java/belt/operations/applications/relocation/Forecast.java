@@ -83,6 +83,12 @@ public final class Forecast {
         return this;
     }
 
+    /// These claimed volumes are restored from backups on another node.
+    public Forecast restoring(List<String> volumes) {
+        data.recreate(volumes);
+        return this;
+    }
+
     /// The claimed volumes of drained nodes go along with their tasks.
     public Forecast movingVolumes(boolean moves) {
         claims.moving(moves);

@@ -17,6 +17,7 @@ public enum VolumeProblem implements ProblemCode {
             "volume.copy-failed",
             "Fix the reported problem, then run the command again; the original data is intact"),
     REPOSITORY("volume.repository", "Fix the reported problem, then run the command again"),
+    NOT_OFF("volume.not-off", "Turn the old machine off, then run the command again"),
     AMBIGUOUS_SNAPSHOT(
             "volume.ambiguous-snapshot",
             "List the snapshots with belt volume snapshots, and choose one with --snapshot"),

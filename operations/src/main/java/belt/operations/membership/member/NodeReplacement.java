@@ -8,6 +8,8 @@ import belt.operations.Progress;
 import belt.operations.access.api.Apis;
 import belt.operations.access.api.MachineNodes;
 import belt.operations.applications.relocation.Relocation;
+import belt.operations.data.volume.NodeRecovery;
+import belt.operations.data.volume.RecoveryPlan;
 import belt.operations.data.volume.VolumeMove;
 import belt.operations.data.volume.VolumeMover;
 import belt.operations.machines.node.NodeProvisioning;
@@ -33,6 +35,7 @@ public final class NodeReplacement {
     private final NodeProvisioning provisioning;
     private final Evacuation evacuation;
     private final VolumeMover volumeMover;
+    private final NodeRecovery recovery;
     private final Reporter out;
     private final Progress progress;
 
@@ -45,6 +48,7 @@ public final class NodeReplacement {
             NodeProvisioning provisioning,
             Evacuation evacuation,
             VolumeMover volumeMover,
+            NodeRecovery recovery,
             Reporter out,
             Progress progress) {
         this.cluster = cluster;
@@ -54,6 +58,7 @@ public final class NodeReplacement {
         this.provisioning = provisioning;
         this.evacuation = evacuation;
         this.volumeMover = volumeMover;
+        this.recovery = recovery;
         this.out = out;
         this.progress = progress;
     }
@@ -77,8 +82,14 @@ public final class NodeReplacement {
     /// @param old the node that leaves
     /// @param next the machine that takes its place
     /// @param moves of its volumes to that machine
+    /// @param lost the volumes to restore on that machine
     /// @param agreed what the operator was told about tasks and their data
-    public void run(NodeSummary old, Machine next, List<VolumeMove> moves, Relocation agreed)
+    public void run(
+            NodeSummary old,
+            Machine next,
+            List<VolumeMove> moves,
+            RecoveryPlan lost,
+            Relocation agreed)
             throws InterruptedException {
         inheritEngine(old, next);
         progress.expect(2);
@@ -86,17 +97,27 @@ public final class NodeReplacement {
                 old.spec()
                         .changeOperations(state -> state.withPredecessor(old.hostname()))
                         .settings();
+        // Any write to a dead node cancels the restore that an interrupted command has requested.
+        RollingOperation.Step mark =
+                _ ->
+                        nodes.changeOperations(
+                                old.hostname(), state -> state.withSuccessor(next.name()));
         RollingOperation.Step promote =
                 _ -> {
                     progress.state(next.name(), "promoting");
                     nodes.setRole(requireMember(nodes, next).id(), true);
                 };
+        RollingOperation.Step restore =
+                _ -> {
+                    progress.state(old.hostname(), "restoring its volumes");
+                    recovery.run(lost, requireMember(nodes, next));
+                    lost.volumes().forEach(volume -> progress.done(volume, "is on " + next.name()));
+                };
+        RollingOperation.Step awaitServices = _ -> recovery.awaitServices(lost);
         RollingOperation.run(
                 new Batch(List.of(next)),
                 List.of(
-                        _ ->
-                                nodes.changeOperations(
-                                        old.hostname(), state -> state.withSuccessor(next.name())),
+                        mark.onlyIf(!next.name().equals(old.operations().successor())),
                         _ -> join(next),
                         _ ->
                                 nodes.changeSpec(
@@ -106,13 +127,15 @@ public final class NodeReplacement {
                                                         spec.settings().inheriting(place))),
                         promote.onlyIf(old.manager()),
                         _ -> progress.done(next.name(), "is a " + old.roleText()),
+                        restore.onlyIf(!lost.groups().isEmpty()),
                         _ -> {
                             progress.state(old.hostname(), "moving its tasks");
                             volumeMover.run(moves);
                             moves.forEach(move -> progress.done(move.volume().name(), "moved"));
                             evacuation.remove(old.id(), old.manager(), agreed.reassignments());
                         },
-                        _ -> finish(old.hostname(), next)));
+                        _ -> finish(old.hostname(), next),
+                        awaitServices.onlyIf(!lost.groups().isEmpty())));
     }
 
     /// A node that already has engine options from the cluster file keeps them.

@@ -59,12 +59,14 @@ public final class ReplacementChecks {
         }
     }
 
-    /// What becomes of the old node's tasks and data. The new one has its labels, and none of its volumes but the claimed ones that are moved.
-    public Relocation relocation(NodeSummary old, Machine next, boolean movesVolumes)
+    /// What becomes of the old node's tasks and data. The new one has its labels, and none of its volumes but the claimed ones that are moved or restored.
+    public Relocation relocation(
+            NodeSummary old, Machine next, boolean movesVolumes, List<String> restored)
             throws InterruptedException {
         return Forecast.of(apis.manager().client())
                 .join(next.name(), old.manager(), old.labels(), JoiningHosts.describe(apis, next))
                 .movingVolumes(movesVolumes)
+                .restoring(restored)
                 .remove(List.of(old))
                 .result();
     }

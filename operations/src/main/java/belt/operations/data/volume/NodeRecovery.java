@@ -1,0 +1,185 @@
+package belt.operations.data.volume;
+
+import belt.client.ClusterClient;
+import belt.client.NodeSummary;
+import belt.core.BeltException;
+import belt.core.CoreProblem;
+import belt.model.NodeId;
+import belt.model.NodeVolumes;
+import belt.model.backup.PowerOff;
+import belt.model.backup.RecoveryGroup;
+import belt.model.backup.VolumeRecovery;
+import belt.operations.Progress;
+import belt.operations.access.api.Apis;
+import belt.operations.access.api.Polling;
+import belt.operations.applications.service.Convergence;
+import belt.operations.workspace.invocation.Reporter;
+import belt.operations.workspace.invocation.Risk;
+import belt.operations.workspace.invocation.Risks;
+import belt.provider.Machine;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/// Has the leader restore the volumes of a dead node, and waits for it. The leader finishes the restore even if the command is interrupted.
+public record NodeRecovery(
+        Apis apis,
+        PowerCheck power,
+        Polling polling,
+        Convergence convergence,
+        Risks risks,
+        Reporter out) {
+
+    /// Checks a plan and asks the operator to accept its losses. Changes nothing.
+    public void confirm(RecoveryPlan plan, Machine target) throws InterruptedException {
+        plan.warnings().forEach(out::warn);
+        if (plan.groups().isEmpty()) {
+            return;
+        }
+        requireOff(plan);
+        var losses = new ArrayList<>(plan.losses());
+        NodeVolumes there = apis.of(target).disk().volumes().orElse(NodeVolumes.NONE);
+        for (RecoveryGroup group : plan.groups()) {
+            for (VolumeRecovery.Part part : group.parts()) {
+                if (there.find(part.volume())
+                        .filter(copy -> !copy.empty() && !copy.hasOnlyShippedFiles())
+                        .isPresent()) {
+                    losses.add(
+                            GroupMove.describeOtherData(
+                                    target.name(), part.volume(), part.snapshot() != null));
+                }
+            }
+        }
+        risks.acceptByName(String.join("; ", losses), Risk.DATA_LOSS);
+    }
+
+    private void requireOff(RecoveryPlan plan) throws InterruptedException {
+        String name = plan.node().hostname();
+        Optional<Machine> machine =
+                apis.machineNodes(apis.manager().client().nodes().list())
+                        .findCurrentMachine(plan.node());
+        PowerCheck.Power state =
+                machine.isPresent() ? power.ask(machine.get()) : PowerCheck.Power.UNKNOWN;
+        if (state == PowerCheck.Power.ON) {
+            throw new BeltException.Refused(
+                            VolumeProblem.NOT_OFF,
+                            "node "
+                                    + name
+                                    + " is down, but its machine is running and may still accept writes")
+                    .withDetail("repair the node to keep all of its data, or turn the machine off")
+                    .withRemedy("belt stop " + machine.orElseThrow().name());
+        }
+        if (state == PowerCheck.Power.UNKNOWN && !plan.assumeOff()) {
+            throw new BeltException.Refused(
+                            VolumeProblem.NOT_OFF,
+                            "no provider confirms that "
+                                    + name
+                                    + " is off, so it may still accept writes")
+                    .withDetail("turn the machine off before you continue")
+                    .withRemedy("belt node replace --assume-off " + name + " " + plan.to());
+        }
+    }
+
+    /// Returns when the claims name the restored copies.
+    public void run(RecoveryPlan plan, NodeSummary target) throws InterruptedException {
+        ClusterClient manager = apis.manager().client();
+        NodeSummary node = manager.nodes().require(plan.node().id());
+        // An automatic recovery may have finished since the plan was made.
+        List<ClaimedVolume> left =
+                claimed(plan).stream()
+                        .filter(each -> each.claim().nodeId().equals(node.id()))
+                        .toList();
+        VolumeMove.requireFit(manager, left, target);
+        requireOff(plan);
+        Optional<PowerOff> stored = power.findConfirmation(node);
+        PowerOff confirmation = stored.isPresent() ? stored.get() : power.confirm(node);
+        var names = new ArrayList<String>();
+        for (RecoveryGroup group : plan.groups()) {
+            if (left.stream().anyMatch(each -> group.volumes().contains(each.name()))) {
+                names.add(
+                        request(
+                                VolumeRecovery.begin(
+                                        new NodeId(node.id()),
+                                        node.hostname(),
+                                        confirmation,
+                                        new NodeId(target.id()),
+                                        group.parts(),
+                                        0)));
+            }
+        }
+        for (String name : names) {
+            polling.require(
+                    "the volumes of " + node.hostname() + " are restored",
+                    CoreProblem.DEADLINE,
+                    () -> isCommitted(name, plan));
+        }
+    }
+
+    /// Keeps the download of an interrupted command.
+    private String request(VolumeRecovery wanted) throws InterruptedException {
+        String name = VolumeRecovery.nameOf(wanted.node(), wanted.parts());
+        apis.changeThroughElections(
+                "the restore is requested",
+                manager ->
+                        manager.resources()
+                                .change(
+                                        VolumeRecovery.KIND,
+                                        name,
+                                        stored ->
+                                                stored.filter(each ->
+                                                                each.state()
+                                                                                != VolumeRecovery
+                                                                                        .State
+                                                                                        .FAILED
+                                                                        && each.confirmation()
+                                                                                .equals(
+                                                                                        wanted
+                                                                                                .confirmation())
+                                                                        && each.target()
+                                                                                .equals(
+                                                                                        wanted
+                                                                                                .target())
+                                                                        && each.parts()
+                                                                                .equals(
+                                                                                        wanted
+                                                                                                .parts()))
+                                                        .or(() -> Optional.of(wanted))));
+        return name;
+    }
+
+    private boolean isCommitted(String name, RecoveryPlan plan) throws InterruptedException {
+        Optional<VolumeRecovery> recovery =
+                apis.manager().client().resources().find(VolumeRecovery.KIND, name);
+        if (recovery.isEmpty() || recovery.get().state() == VolumeRecovery.State.FAILED) {
+            throw new BeltException.OperationFailed(
+                            VolumeProblem.COPY_FAILED,
+                            "restoring the volumes of "
+                                    + plan.node().hostname()
+                                    + " failed: "
+                                    + recovery.map(VolumeRecovery::error)
+                                            .orElse("the leader does not know the request"))
+                    .withDetail(
+                            "no service starts without its data; fix the cause and run the command again")
+                    .withRemedy("belt volume ls");
+        }
+        return recovery.get().state() == VolumeRecovery.State.COMMITTED;
+    }
+
+    /// Waits until the services of the restored volumes run.
+    public void awaitServices(RecoveryPlan plan) throws InterruptedException {
+        List<String> services =
+                claimed(plan).stream()
+                        .flatMap(each -> each.runningServices().stream())
+                        .distinct()
+                        .toList();
+        if (!services.isEmpty()) {
+            convergence.await(services, Progress.NONE, false);
+        }
+    }
+
+    private List<ClaimedVolume> claimed(RecoveryPlan plan) throws InterruptedException {
+        return ClaimedVolume.list(apis.manager().client()).stream()
+                .filter(each -> plan.volumes().contains(each.name()))
+                .toList();
+    }
+}
