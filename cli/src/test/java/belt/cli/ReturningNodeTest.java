@@ -1,13 +1,17 @@
 package belt.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import belt.client.ClusterClient;
+import belt.client.Credentials;
 import belt.daemon.testkit.TestNode;
 import belt.model.OperatorCertificate;
 import belt.model.state.NodeCertificate;
 import belt.pki.Pem;
 import belt.pki.SignedPath;
 import java.nio.file.Files;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Tag;
@@ -93,7 +97,20 @@ class ReturningNodeTest {
                     .isTrue();
 
             cluster.host("node2").switchOn();
-            assertThat(away.membership().worker().orElseThrow().awaitCaughtUp()).isFalse();
+            int port =
+                    Integer.parseInt(
+                            Objects.requireNonNull(cluster.operator().env.get("BELT_API_PORT")));
+            try (var client =
+                    ClusterClient.of(
+                            Credentials.read(
+                                    cluster.folder()
+                                            .resolve(".belt/demo/operators/ci/.belt/demo/certs")),
+                            away.address(),
+                            port,
+                            Duration.ofSeconds(20))) {
+                assertThatThrownBy(() -> client.system().node())
+                        .hasMessageContaining("has not reached a leader");
+            }
             cluster.belt("repair node2");
             assertThat(cluster.api().nodes().require(id).ready()).isTrue();
             cluster.await("the revocation", () -> away.membership().isRevoked(serial));

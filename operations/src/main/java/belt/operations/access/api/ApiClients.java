@@ -165,16 +165,6 @@ public final class ApiClients {
         return routes.through(machine).orElse(own);
     }
 
-    ClusterClient probe(Machine machine, Credentials credentials) {
-        return ClusterClient.of(
-                credentials,
-                address(machine),
-                port(),
-                route(machine, false),
-                briefPatience(machine),
-                ChangePolicy.READ_ONLY);
-    }
-
     boolean knock(Machine machine) {
         if (machine.addresses().isEmpty() || StoppedMachines.isRecorded(machine)) {
             return false;

@@ -116,11 +116,6 @@ public final class Apis implements Connections.Kept {
                 : of(machines.requireMachine(node));
     }
 
-    /// A read-only client for a machine's TLS port that uses other credentials. The caller closes it.
-    public ClusterClient probe(Machine machine, Credentials credentials) {
-        return clients.probe(machine, credentials);
-    }
-
     /// Where a docker client reaches a machine until this is closed: `tcp://HOST:PORT` with TLS, or `unix://PATH` without.
     ///
     /// @throws BeltException.Unreachable if it is stopped, or neither has a certificate nor lets the operator log in

@@ -1,5 +1,6 @@
 package belt.operations.membership.member;
 
+import belt.client.ClientProblem;
 import belt.client.ClusterClient;
 import belt.client.ClusterSummary;
 import belt.core.BeltException;
@@ -25,9 +26,7 @@ record LeftBehindWorkers(Apis apis, Polling polling, Progress progress) {
         for (Apis.Reached worker : apis.answering(List.copyOf(behind.keySet()))) {
             String id = worker.client().system().node().id();
             if (id.equals(behind.get(worker.machine()))) {
-                apis.recentManager()
-                        .resources()
-                        .put(NodeCertificate.KIND, id, worker.client().system().certificate());
+                apis.recentManager().resources().put(NodeCertificate.KIND, id, certificate(worker));
                 progress.note(worker.machine().name() + " is switching to the new node CA");
                 waiting.add(id);
             }
@@ -42,6 +41,19 @@ record LeftBehindWorkers(Apis apis, Polling polling, Progress progress) {
                 throw e.withDetail(
                         "a former manager is not readmitted; it must leave the swarm and join again");
             }
+        }
+    }
+
+    private static NodeCertificate certificate(Apis.Reached worker) {
+        try {
+            return worker.client().system().certificate();
+        } catch (BeltException.NotFound e) {
+            String name = worker.machine().name();
+            throw new BeltException.Refused(
+                            ClientProblem.NOT_UNDERSTOOD,
+                            name + " missed a CA rotation, and its beltd is too old to catch up",
+                            e)
+                    .withRemedy("belt repair " + name);
         }
     }
 

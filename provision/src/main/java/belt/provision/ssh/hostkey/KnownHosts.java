@@ -17,7 +17,9 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileAttribute;
+import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
@@ -31,10 +33,11 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// A cluster's `known_hosts`: the pinned host keys. The file has OpenSSH's form, so that `ssh -o UserKnownHostsFile=…`
 /// works with it. First contact appends a line, by one write; every other change is written beside the file and
-/// renamed. Thread-safe; the only lock is held while that small file is written. Processes that change lines hold the
+/// renamed. Thread-safe; a lock is held while that small file is written. Processes that change lines hold the
 /// cluster's lock; those that only append need none.
 public final class KnownHosts {
     private static final FileAttribute<Set<PosixFilePermission>> MODE =
@@ -46,8 +49,12 @@ public final class KnownHosts {
     private final Path file;
     private final ReentrantLock lock = new ReentrantLock();
 
-    /// The file as some thread has last read it.
-    private volatile KnownLines last = KnownLines.NONE;
+    private record Version(@Nullable Object inode, FileTime modified, long size) {}
+
+    /// The file as it was last read; the object's monitor guards both fields.
+    private KnownLines last = KnownLines.NONE;
+
+    private @Nullable Version version;
 
     /// @param file need not exist yet; its folder must
     public KnownHosts(Path file) {
@@ -250,15 +257,21 @@ public final class KnownHosts {
                 .withRemedy("sed -n " + line + "p " + ShellWords.quote(file.toString()));
     }
 
-    private KnownLines read() {
-        KnownLines now = last.next(text());
-        last = now;
-        return now;
-    }
-
-    private String text() {
+    /// Every login asks for keys, so an unchanged file is not read again.
+    private synchronized KnownLines read() {
         try {
-            return Files.exists(file) ? TextFile.read(file) : "";
+            if (!Files.exists(file)) {
+                return KnownLines.NONE;
+            }
+            var attributes = Files.readAttributes(file, BasicFileAttributes.class);
+            var found =
+                    new Version(
+                            attributes.fileKey(), attributes.lastModifiedTime(), attributes.size());
+            if (!found.equals(version)) {
+                last = last.next(TextFile.read(file));
+                version = found;
+            }
+            return last;
         } catch (IOException e) {
             throw new BeltException.InvalidInput(
                     SshProblem.KNOWN_HOSTS_UNREADABLE, "cannot read " + file + ": " + e, e);

@@ -36,6 +36,18 @@ class KnownHostsTest {
     }
 
     @Test
+    void doesNotRestoreAProvidersKeyAfterTwoReplacements() {
+        SshPublicKey three = key();
+        known().pin(WEB1, one);
+        known().succeed(Map.of(WEB1, two));
+        known().pin(WEB1, three);
+        known().succeed(Map.of(WEB1, three));
+        known().replace(Map.of(WEB1, List.of(one)));
+
+        assertThat(known().keysOf(WEB1)).containsExactly(three);
+    }
+
+    @Test
     void pinsUnderTheNameThatOpenSshUses() throws Exception {
         known().pin(WEB1, one);
         known().pin(WEB2, two);
