@@ -179,6 +179,20 @@ class BrokenWorkersTest {
     }
 
     @Test
+    void skipsAWorkerThatAcceptsLoginsButRunsNoCommand() throws IOException {
+        write(WORKERS, "frozen");
+        cluster.host("node2").stopBeltd();
+        awaitDisconnected(1);
+
+        synchronized (cluster.host("node2")) {
+            assertThat(cluster.belt(Exit.PARTLY_FAILED, "up").err)
+                    .contains("node2: accepts SSH connections but does not run commands");
+        }
+
+        cluster.belt("up");
+    }
+
+    @Test
     void skipsAWorkerThatCannotJoinButNeitherAManagerNorAReplacement() throws IOException {
         String id = cluster.node("node2").id();
         cluster.hosts().nodes().node("node4").init();
@@ -243,28 +257,6 @@ class BrokenWorkersTest {
             cluster.belt("node rm --force --accept-risk data-loss " + id);
         }
         cluster.belt("compose -p wiki" + up);
-    }
-
-    /// The nodes of this cluster have no networks, which only they can report.
-    @Test
-    void doctorAsksAWorkerWithoutApiCertificateThroughTheLeader() throws IOException {
-        var certificate = cluster.folder().resolve(".belt/demo/certs/server/node3.pem");
-        var aside = Files.move(certificate, cluster.folder().resolve("node3.pem"));
-        try {
-            assertThat(
-                            cluster.hosts()
-                                    .contactedDuring(() ->
-                                            assertThat(
-                                                            cluster.belt(
-                                                                            Exit.FAILED,
-                                                                            "doctor node3")
-                                                                    .out)
-                                                    .contains(
-                                                            "node3: this node does not participate")))
-                    .containsExactly(MANAGER);
-        } finally {
-            Files.move(aside, certificate);
-        }
     }
 
     @Test

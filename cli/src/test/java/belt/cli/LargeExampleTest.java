@@ -31,6 +31,7 @@ class LargeExampleTest {
                 file,
                 Files.readString(file).replace("t3.small", "t3.small\n    labels: {tier: web}"));
         try (var cloud = new UnbootedCloud("aws", folder)) {
+            ((FakeEc2) cloud.account).faults().quota(6006);
             assertThat(cloud.run.run("up", "--plan")).as(cloud.run.err).isZero();
             assertThat(cloud.run.out)
                     .hasSizeLessThan(1500)
@@ -48,6 +49,7 @@ class LargeExampleTest {
     void oneMissingVcpuStopsTheWholeOrder() throws IOException {
         try (var cloud = new UnbootedCloud("aws", folder)) {
             ((FakeEc2) cloud.account).faults().quota(6005);
+            assertThat(cloud.run.run("up", "--plan")).as(cloud.run.err).isEqualTo(10);
             assertThat(cloud.run.run("up", "-y", "--accept-risk", "cost"))
                     .as(cloud.run.err)
                     .isEqualTo(10);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import belt.cli.command.Exit;
 import belt.model.Availability;
+import belt.pki.Pem;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -70,5 +71,28 @@ class TicketedUpTest {
         write("{name: big1}, {name: w1}");
         cluster.belt("up");
         assertThat(cluster.hosts().guests().boots()).containsExactly("w1", "big1");
+    }
+
+    @Test
+    void aWorkerGetsAnApiCertificateWithTheAddressInTheInventory() throws IOException {
+        cluster.belt("create 1gb w1 --driver booting --join worker");
+        var nodes = cluster.hosts().nodes();
+        var certificate = nodes.node("w1").config().tlsDir().resolve("server.pem");
+        cluster.await("the certificate", () -> Files.exists(certificate));
+
+        assertThat(Pem.certificates(Files.readString(certificate)).getFirst().toString())
+                .contains("IPAddress: " + cluster.belt("ip w1").out.strip(), "DNSName: w1");
+    }
+
+    @Test
+    void warnsWhenTheClusterOutgrowsTheNetworkOfAGlobalService() throws IOException {
+        cluster.belt("network create --subnet 10.9.0.0/29 small");
+        cluster.belt("service create -d --name agent --mode global --network small hello");
+
+        write("{name: 'w[1:3]'}");
+        assertThat(cluster.belt("up --plan").err).doesNotContain("small");
+        write("{name: 'w[1:4]'}");
+        assertThat(cluster.belt("up --plan").err)
+                .contains("network small has 5 addresses but will need 6");
     }
 }

@@ -12,14 +12,31 @@ public final class BundleCache {
 
     /// Uploads a bundle, unless the manager has it.
     public static void put(SshSession session, NodeBundle bundle) throws InterruptedException {
-        String file = NodePaths.SHELF + "/" + bundle.sha256();
-        var look =
-                RemoteCommand.of("mkdir -p -m 700 " + NodePaths.SHELF + " && test -f " + file)
-                        .root();
-        if (session.run(look).ok()) {
+        if (offer(session, bundle)) {
             return;
         }
+        String file = NodePaths.SHELF + "/" + bundle.sha256();
         // an upload is renamed to its path after its checksum was verified
         session.upload(Upload.of(bundle.archive(), bundle.sha256(), file).mode(0600));
+    }
+
+    /// Serves a bundle without an upload, if the manager has it or has kept the archive from its own installation.
+    ///
+    /// @return whether it now serves the bundle
+    public static boolean offer(SshSession session, NodeBundle bundle) throws InterruptedException {
+        String file = NodePaths.SHELF + "/" + bundle.sha256();
+        return session.run(
+                        RemoteCommand.of(
+                                        "mkdir -p -m 700 "
+                                                + NodePaths.SHELF
+                                                + " && test -f "
+                                                + file
+                                                + " || ln "
+                                                + NodePaths.KEPT_ARCHIVE
+                                                + bundle.sha256()
+                                                + " "
+                                                + file)
+                                .root())
+                .ok();
     }
 }

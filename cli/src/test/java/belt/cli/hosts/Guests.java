@@ -51,6 +51,9 @@ public final class Guests {
         running.put(name, node);
         boots.add(name);
         if (joining && !name.startsWith("dead")) {
+            for (String file : List.of("server.pem", "server-key.pem", "ca.pem")) {
+                Files.deleteIfExists(node.config().tlsDir().resolve(file));
+            }
             Path order = JoinOrder.file(node.config());
             Files.createDirectories(order.getParent());
             Files.writeString(

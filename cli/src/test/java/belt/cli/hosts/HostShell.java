@@ -49,6 +49,11 @@ record HostShell(Host host, ChangeGate gate) {
                     script.contains(NodePaths.ENGINE_SOCKET) || !host.runningVersion().isEmpty();
             return new Result(answers ? 0 : 1, "");
         }
+        if (script.startsWith("# cloud-init status")) {
+            synchronized (host) { // a test freezes the host by holding its lock
+                return Result.DONE;
+            }
+        }
         boolean printsNothing =
                 script.equals("true")
                         || script.contains("cloud-init status")

@@ -60,6 +60,15 @@ public sealed interface CertificateMessage extends Message {
     /// @param error why it did not
     record ApiCertificate(String pem, String error) implements CertificateMessage {}
 
+    /// ↑ Requests a certificate for the Docker API of a node that has none, because it joined at first boot.
+    ///
+    /// @param request certificate request in PEM; only its public key is used
+    record EnrollRequest(String request) implements CertificateMessage {}
+
+    /// ↓ Answers {@link EnrollRequest} with either the certificate and the operator CA's root, or an error.
+    record EnrollReply(String certificate, String root, String error)
+            implements CertificateMessage {}
+
     /// ↑ Asks whether a peer is still in the cluster.
     record MemberQuery(NodeId node) implements CertificateMessage {}
 

@@ -65,6 +65,8 @@ public final class MessageCodec {
                     entry(73, CertificateMessage.MemberQuery.class),
                     entry(74, CertificateMessage.MemberStatus.class),
                     entry(75, CertificateMessage.ClockReading.class),
+                    entry(78, CertificateMessage.EnrollRequest.class),
+                    entry(79, CertificateMessage.EnrollReply.class),
                     entry(40, ImageMessage.ImageReport.class),
                     entry(41, ImageMessage.FindImage.class),
                     entry(42, ImageMessage.ImageSource.class),

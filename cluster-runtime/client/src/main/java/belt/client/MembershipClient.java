@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 /// Creates a cluster, and lets nodes join and leave it.
 public final class MembershipClient {
@@ -105,7 +106,8 @@ public final class MembershipClient {
                                         "Name",
                                         name,
                                         "Spec",
-                                        SpecCodec.NODE.encode(specs.get(name))))
+                                        SpecCodec.NODE.encode(
+                                                Objects.requireNonNull(specs.get(name)))))
                         .toList();
         api.put(
                 "/belt/v1/tickets/" + id,

@@ -88,6 +88,9 @@ public final class Daemon implements AutoCloseable {
                                                 Thread.ofVirtual()
                                                         .name("api background")
                                                         .start(work)));
+        if (!config.apiListen().isEmpty() && api.tlsAddress().isEmpty()) {
+            node.apiTls().whenCreated(() -> api.listen(tlsListener()));
+        }
         if (dockerSocket != null) {
             dockerSocket.keep(runtime::listening);
         }
@@ -175,14 +178,18 @@ public final class Daemon implements AutoCloseable {
         listeners.add(new Listener.Unix(config.apiSocket(), "belt"));
 
         if (!config.apiListen().isEmpty() && node.apiTls().exists()) {
-            int colon = config.apiListen().lastIndexOf(':');
-            var address =
-                    new InetSocketAddress(
-                            config.apiListen().substring(0, colon),
-                            Integer.parseInt(config.apiListen().substring(colon + 1)));
-            listeners.add(new Listener.Tls(address, node.apiTls().serverContext(identity, clock)));
+            listeners.add(tlsListener());
         }
         return listeners;
+    }
+
+    private Listener.Tls tlsListener() {
+        int colon = config.apiListen().lastIndexOf(':');
+        var address =
+                new InetSocketAddress(
+                        config.apiListen().substring(0, colon),
+                        Integer.parseInt(config.apiListen().substring(colon + 1)));
+        return new Listener.Tls(address, node.apiTls().serverContext(identity, clock));
     }
 
     /// Stops without handing the leadership over, as if the process had died.

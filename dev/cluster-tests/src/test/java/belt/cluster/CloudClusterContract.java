@@ -226,10 +226,7 @@ abstract class CloudClusterContract extends SharedCluster {
                                         Operator.CLONE.resolve("examples/monitor/compose.yaml")))
                 .succeeds();
         Operator.Result up = belt("monitor", "up", "-y", WORKER).succeeds();
-        for (String joiner : joiners()) {
-            assertThat(up.err()).contains("belt repair " + joiner);
-            ok("machine", "provision", joiner);
-        }
+        assertThat(up.err()).doesNotContain("belt repair");
         String grafana = up.out().lines().toList().getLast().split(" ")[0];
         String knock = "curl -sS -m 2 -o /dev/null " + grafana;
         shell(knock).succeeds();

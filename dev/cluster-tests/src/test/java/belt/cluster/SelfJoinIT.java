@@ -112,13 +112,13 @@ class SelfJoinIT {
         assertThat(ok("ssh", "m1", "--", fetch)).startsWith(file);
     }
 
-    /// Only the operator can sign the API's certificate: until the machine has one, its API is reached through SSH.
+    /// The leader issues the certificate.
     private void ownDockerApi() throws Exception {
         String[] version = {
             "docker", "--host", "w2", "version", "--format", "{{.Server.Platform.Name}}"
         };
         assertThat(ok(version)).startsWith("belt ");
-        assertThat(operator.belt("env", "w2").err()).contains("belt repair w2");
+        Operator.becomes("the check of the certificate", this::verifyCertificate, 0);
         ok("machine", "provision", "w2");
         assertThat(operator.belt("env", "w2").err()).doesNotContain("provision");
         assertThat(ok(version)).startsWith("belt ");
@@ -206,5 +206,13 @@ class SelfJoinIT {
 
     private String ok(String... words) throws Exception {
         return operator.belt(words).succeeds().out();
+    }
+
+    private int verifyCertificate() {
+        try {
+            return operator.belt("cert", "verify", "w2").code();
+        } catch (IOException | InterruptedException e) {
+            throw new IllegalStateException(e);
+        }
     }
 }

@@ -5,9 +5,11 @@ import belt.operations.machines.machine.MachineCreator;
 import belt.operations.machines.machine.QuotaCheck;
 import belt.operations.machines.machine.Quote;
 import belt.operations.machines.node.NodeBundles;
+import belt.operations.workspace.cluster.MachineListing;
 import belt.operations.workspace.invocation.Environment;
 import belt.operations.workspace.invocation.Reporter;
 import belt.provider.CreatePlan;
+import belt.provider.ProviderProblem;
 import java.util.LinkedHashSet;
 import java.util.List;
 
@@ -36,5 +38,28 @@ public record CostEstimate(MachineCreator creator, Environment environment, Repo
         quotas.require(out, again);
         notes.forEach(out::say);
         return sum;
+    }
+
+    /// For a preview, which also works without credentials: checks the quotas of the clouds that can be asked.
+    public void checkQuotas(List<UpStep> steps, String again) throws InterruptedException {
+        var quotas = new QuotaCheck();
+        for (UpStep step : steps) {
+            if (step instanceof UpStep.MakeMachines(var group, var names)
+                    && !MachineListing.isInstant(group.provider())) {
+                try {
+                    creator.plan(group.provider(), MachineChanges.request(group, names), quotas);
+                } catch (BeltException.Bug e) {
+                    throw e;
+                } catch (BeltException.MissingCredentials e) {
+                    out.detail("quotas were not checked: " + e.getMessage());
+                } catch (BeltException e) {
+                    if (e.code() == ProviderProblem.QUOTA) {
+                        throw e;
+                    }
+                    out.warnOnce("quotas were not checked: " + e.getMessage());
+                }
+            }
+        }
+        quotas.require(out, again);
     }
 }

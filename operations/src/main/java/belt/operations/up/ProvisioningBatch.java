@@ -2,6 +2,7 @@ package belt.operations.up;
 
 import belt.core.BeltException;
 import belt.operations.Progress;
+import belt.operations.access.ssh.ClusterSsh;
 import belt.operations.machines.node.NodeProvisioning;
 import belt.operations.workspace.state.Inventory;
 import belt.provider.Machine;
@@ -16,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /// Collects the machines of several steps and provisions them in parallel. Not thread-safe.
 public final class ProvisioningBatch {
@@ -23,11 +25,13 @@ public final class ProvisioningBatch {
     private static final Duration MAX_BOOT = Duration.ofMinutes(10);
 
     private final Inventory inventory;
+    private final Supplier<ClusterSsh> ssh;
     private final SkippedWorkers skipped;
     private final InstantSource clock;
     private final NodeProvisioning provisioning;
     private final Progress progress;
     private final String again;
+    private boolean keepsBundle;
     private final Set<String> pending = new LinkedHashSet<>();
     private final Map<String, SystemRelease> systems = new HashMap<>();
     private final Map<String, EngineOptions> engines = new HashMap<>();
@@ -35,6 +39,7 @@ public final class ProvisioningBatch {
     /// @param again the command that applies the file once it is corrected
     ProvisioningBatch(
             Inventory inventory,
+            Supplier<ClusterSsh> ssh,
             NodeProvisioning provisioning,
             SkippedWorkers skipped,
             InstantSource clock,
@@ -43,6 +48,7 @@ public final class ProvisioningBatch {
         this.skipped = skipped;
         this.clock = clock;
         this.inventory = inventory;
+        this.ssh = ssh;
         this.provisioning = provisioning;
         this.progress = progress;
         this.again = again;
@@ -62,6 +68,11 @@ public final class ProvisioningBatch {
         }
     }
 
+    /// Uploads the bundle once per site, where a machine keeps it for the workers that join at first boot.
+    void keepBundle() {
+        keepsBundle = true;
+    }
+
     void flush() throws InterruptedException {
         if (pending.isEmpty()) {
             return;
@@ -74,14 +85,21 @@ public final class ProvisioningBatch {
                                 .filter(each -> each.addresses().isEmpty() || shouldBeUp(each))
                                 .toList()),
                 "are not responding");
+        skipped.accept(
+                SshCheck.runCommand(
+                        ssh,
+                        inventory.require(skipped.without(names)).stream()
+                                .filter(each -> shouldBeUp(each) && skipped.wasLeftBehind(each))
+                                .toList()),
+                "are not responding");
         List<Machine> machines = inventory.require(skipped.without(names));
         if (machines.isEmpty()) {
             return;
         }
         progress.expect(machines.size());
-        try {
+        try (var carriers = keepsBundle ? provisioning.openCarriers(machines, List.of()) : null) {
             skipped.accept(
-                    provisioning
+                    (carriers == null ? provisioning : provisioning.through(carriers))
                             .withSystems(systems)
                             .withEngines(name -> engines.getOrDefault(name, EngineOptions.NONE))
                             .provision(machines),

@@ -128,6 +128,11 @@ public final class SkippedWorkers {
                         || plan.currentState().provisioned().contains(name));
     }
 
+    /// Whether so many workers are at least a tenth of the nodes.
+    boolean affectsPlacement(int workers) {
+        return workers * 10 >= total;
+    }
+
     boolean maySkip(String name) {
         return optional.contains(name);
     }
@@ -140,7 +145,8 @@ public final class SkippedWorkers {
 
     /// Whether a machine of about the same age is already a worker, so that this one has had enough time to boot.
     boolean wasLeftBehind(Machine machine) {
-        return !Nodes.isExternal(machine)
+        return joining.contains(machine.name())
+                && !Nodes.isExternal(machine)
                 && newestWorker
                         .getOrDefault(machine.provider(), Instant.MIN)
                         .isAfter(machine.createdAt().minus(SAME_ORDER));

@@ -29,9 +29,11 @@ import belt.provider.MachineSpec;
 import belt.provider.MachineState;
 import belt.provider.ProviderType;
 import belt.provision.EngineOptions;
+import belt.provision.step.NodeBundle;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -57,6 +59,7 @@ record TicketOrders(
     private static final int RESERVED_BYTES = 1000;
 
     private static final int MAX_BATCH = 100;
+    private static final Set<String> ARM = Set.of("arm64", "aarch64");
 
     /// The orders whose workers nobody has waited for to the end.
     List<Creation> open() {
@@ -73,6 +76,9 @@ record TicketOrders(
         }
         if (steps.size() > 1) {
             userData.expect(steps.stream().map(this::bare).toList());
+        }
+        for (NodeBundle bundle : bundles(steps)) {
+            userData.stageOnce(bundle);
         }
         progress.expect(steps.stream().mapToInt(step -> step.names().size()).sum());
         var declined = new ArrayList<UpStep.MakeMachines>();
@@ -112,6 +118,32 @@ record TicketOrders(
             }
         }
         return declined;
+    }
+
+    /// The bundles for the ordered architectures, as far as the providers report them.
+    private List<NodeBundle> bundles(List<UpStep.MakeMachines> steps) throws InterruptedException {
+        List<NodeBundle> all = userData.bundles();
+        if (all.size() < 2) {
+            return all;
+        }
+        var arm = new HashSet<Boolean>();
+        for (UpStep.MakeMachines step : steps) {
+            try {
+                var platform =
+                        creator.plan(
+                                        step.group().provider(),
+                                        MachineChanges.request(
+                                                step.group(), step.names().subList(0, 1)))
+                                .platform();
+                if (platform.isEmpty()) {
+                    return all;
+                }
+                arm.add(ARM.contains(platform.get().architecture()));
+            } catch (BeltException _) {
+                return all; // the order reports the problem
+            }
+        }
+        return all.stream().filter(each -> arm.contains(ARM.contains(each.arch()))).toList();
     }
 
     private MachineOrder bare(UpStep.MakeMachines step) {

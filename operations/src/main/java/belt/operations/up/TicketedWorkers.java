@@ -104,6 +104,9 @@ public final class TicketedWorkers {
 
     /// Executes a step for the other machines, and creates the selected workers when the plan joins its workers.
     void execute(UpStep step, UpTarget target) throws InterruptedException {
+        if (!deferred.isEmpty()) {
+            target.provisioning().keepBundle();
+        }
         switch (step) {
             case UpStep.MakeMachines(var group, var names) ->
                     forOthers(names, rest -> new UpStep.MakeMachines(group, rest), target);

@@ -164,11 +164,12 @@ public final class UpPlanner {
             List<UpStep> steps) {
         var fresh = new ArrayList<String>();
         var broken = new ArrayList<String>();
+        Set<String> provisioned = Set.copyOf(currentState.provisioned());
         var outdated = new ArrayList<String>();
         for (String name : group.names()) {
             CurrentState.PresentNode node = currentState.nodes().get(name);
             Machine machine = currentState.machines().get(name);
-            boolean answers = currentState.provisioned().contains(name);
+            boolean answers = provisioned.contains(name);
             if (machine != null && StoppedMachines.isRecorded(machine)) {
                 continue; // starting it restores it completely
             }

@@ -59,6 +59,7 @@ public final class UpWiring {
     public Deployment deployment(ClusterFile file, ComposePart compose, Comparison plan)
             throws InterruptedException {
         new BuildCheck(machines.creator(Progress.NONE), context.out()).check(plan);
+        new NetworkRoomCheck(access.apis(), context.out()).check(file, plan);
         new TaskLimitCheck(workspace.providers(), context.out()).check(file, plan);
         return applications
                 .deployer(compose.logins())
@@ -98,6 +99,7 @@ public final class UpWiring {
                 skipped,
                 new WorkerRepairs(
                         context.cluster().inventory(),
+                        access::ssh,
                         () ->
                                 machines.provisioning(Progress.NONE)
                                         .withRunningMachines()
@@ -144,6 +146,7 @@ public final class UpWiring {
                         compose.runsHello()),
                 new ProvisioningBatch(
                         inventory,
+                        access::ssh,
                         machines.provisioning(progress)
                                 .withRunningServers()
                                 .withHello(compose.runsHello()),

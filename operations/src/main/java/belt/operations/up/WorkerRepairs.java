@@ -10,6 +10,7 @@ import belt.core.StopRequest;
 import belt.operations.access.api.Apis;
 import belt.operations.access.api.MachineNodes;
 import belt.operations.access.api.Polling;
+import belt.operations.access.ssh.ClusterSsh;
 import belt.operations.machines.node.NodeProvisioning;
 import belt.operations.membership.member.ExpiredNodes;
 import belt.operations.workspace.cluster.OutcomeSummary;
@@ -31,6 +32,7 @@ public final class WorkerRepairs {
     private static final Duration RECONNECT = Duration.ofSeconds(30);
 
     private final Inventory inventory;
+    private final Supplier<ClusterSsh> ssh;
     private final Supplier<NodeProvisioning> provisioning;
     private final Supplier<ExpiredNodes> expired;
     private final Apis apis;
@@ -42,12 +44,14 @@ public final class WorkerRepairs {
 
     WorkerRepairs(
             Inventory inventory,
+            Supplier<ClusterSsh> ssh,
             Supplier<NodeProvisioning> provisioning,
             Supplier<ExpiredNodes> expired,
             Apis apis,
             SkippedWorkers skipped,
             Reporter out) {
         this.inventory = inventory;
+        this.ssh = ssh;
         this.provisioning = provisioning;
         this.expired = expired;
         this.apis = apis;
@@ -71,14 +75,19 @@ public final class WorkerRepairs {
         List<Machine> machines = inventory.require(names);
         NodeProvisioning setup = provisioning.get();
         thread = Thread.ofVirtual().name("repair").start(() -> repair(setup, machines));
-        thread.join(HEAD_START);
+        if (skipped.affectsPlacement(names.size())) {
+            thread.join(HEAD_START);
+        }
     }
 
     private void repair(NodeProvisioning setup, List<Machine> machines) {
         try {
             List<Outcome<Machine>> checked = SshCheck.run(machines);
             outcomes.addAll(checked);
-            List<Machine> alive = OutcomeSummary.values(checked);
+            List<Outcome<Machine>> probed =
+                    SshCheck.runCommand(ssh, OutcomeSummary.values(checked));
+            outcomes.addAll(probed);
+            List<Machine> alive = OutcomeSummary.values(probed);
             if (!alive.isEmpty()) {
                 outcomes.addAll(setup.provision(alive));
             }

@@ -7,6 +7,7 @@ import belt.cli.command.Spec;
 import belt.cli.command.stack.DeployRun;
 import belt.cli.output.Result;
 import belt.core.Words;
+import belt.model.NodeDescription;
 import belt.operations.access.AccessWiring;
 import belt.operations.access.api.Apis;
 import belt.operations.applications.ApplicationsWiring;
@@ -63,7 +64,7 @@ final class MonitorUp implements Command {
         StackSpec wanted = monitor.spec(database, node.name(), call.get(port));
         StackPlan plan = monitor.plan(wanted);
         if (database == MonitorStack.Database.PROMETHEUS) {
-            warnOfUnreadable(call, clusterContext.cluster());
+            warnOfUnreadable(call, clusterContext.cluster(), apis);
         }
         return new MonitorChange(
                         plan,
@@ -104,12 +105,21 @@ final class MonitorUp implements Command {
                         });
     }
 
-    /// Prometheus reads each node's API by TLS.
-    private static void warnOfUnreadable(Call call, ClusterState cluster) {
+    /// Prometheus reads each node's API by TLS. An older beltd that joined at first boot does not request a certificate.
+    private static void warnOfUnreadable(Call call, ClusterState cluster, Apis apis)
+            throws InterruptedException {
+        var nodes = apis.machineNodes(apis.recentManager().nodes().list());
         List<String> names =
                 Nodes.all(cluster).stream()
                         .filter(each -> Nodes.lacksCertificate(cluster, each))
                         .map(Machine::name)
+                        .filter(name ->
+                                nodes.findOfMachine(name)
+                                        .filter(node ->
+                                                !node.description()
+                                                        .features()
+                                                        .contains(NodeDescription.TICKET_SPECS))
+                                        .isPresent())
                         .toList();
         if (!names.isEmpty()) {
             call.out()

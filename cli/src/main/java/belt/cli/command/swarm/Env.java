@@ -57,7 +57,7 @@ final class Env implements Command {
                 call.arguments().isEmpty()
                         ? apis.forEngine()
                         : call.selection().of(List.of(call.argument(0))).getFirst();
-        if (Nodes.lacksCertificate(cluster, machine)) {
+        if (Nodes.lacksCertificate(cluster, machine) && apis.refuses(machine)) {
             call.out()
                     .warn(
                             machine.name()

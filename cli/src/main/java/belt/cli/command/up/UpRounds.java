@@ -114,6 +114,11 @@ final class UpRounds {
     private int runRound() throws InterruptedException {
         Comparison plan = compare();
         Deployment deployment = new UpWiring(context).deployment(file, compose, plan);
+        if (call.planning()) {
+            new UpWiring(context)
+                    .costEstimate(Progress.NONE)
+                    .checkQuotas(plan.steps(), call.again());
+        }
         // --plan needs no credentials, so it asks for no prices
         Quote quote = call.planning() || plan.isEmpty() ? Quote.NONE : quote(plan);
         return execution(plan, deployment, quote).run(() -> execute(plan, deployment, quote));

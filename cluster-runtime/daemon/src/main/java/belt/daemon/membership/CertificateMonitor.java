@@ -8,6 +8,7 @@ import belt.core.Deadline;
 import belt.daemon.config.DaemonConfig;
 import belt.daemon.join.RoleQuery;
 import belt.daemon.trust.ClockSurvey;
+import belt.daemon.trust.Enrollment;
 import belt.pki.CertificateRole;
 import belt.pki.NodeIdentity;
 import belt.pki.Pem;
@@ -39,6 +40,7 @@ final class CertificateMonitor implements AutoCloseable {
     private final ClusterNode node;
     private final Agent agent;
     private final CertificateRenewal renewal;
+    private final Enrollment enrollment;
     private final StreamClient client;
     private final DaemonConfig config;
     private final InstantSource clock;
@@ -70,6 +72,8 @@ final class CertificateMonitor implements AutoCloseable {
         this.node = node;
         this.agent = agent;
         this.renewal = renewal;
+        this.enrollment =
+                new Enrollment(node.apiTls(), agent::send, config.timers().certificateCheck());
         this.client = client;
         this.config = config;
         this.clock = clock;
@@ -80,6 +84,10 @@ final class CertificateMonitor implements AutoCloseable {
 
     void start() {
         thread.start();
+    }
+
+    Enrollment enrollment() {
+        return enrollment;
     }
 
     void sessionChanged() {
@@ -109,6 +117,12 @@ final class CertificateMonitor implements AutoCloseable {
                                 : Math.max(
                                         interval.toMillis() / URGENCY,
                                         config.timers().roleRetry().toMillis());
+                if (agent.connected() && needsEnrollment()) {
+                    millis =
+                            Math.min(
+                                    millis,
+                                    Math.max(nextApiRequest.left().toMillis() + 1, millis / 30));
+                }
                 if (wakeUps.tryAcquire(millis, TimeUnit.MILLISECONDS)) {
                     wakeUps.drainPermits();
                 }
@@ -222,7 +236,14 @@ final class CertificateMonitor implements AutoCloseable {
         problem = text;
     }
 
+    private boolean needsEnrollment() {
+        return !config.apiListen().isEmpty() && !node.apiTls().exists();
+    }
+
     private void requestApiCertificate(Instant now) {
+        if (nextApiRequest.passed() && needsEnrollment()) {
+            nextApiRequest = Deadline.in(enrollment.request());
+        }
         if (!nextApiRequest.passed() || !node.apiTls().exists()) {
             return;
         }

@@ -222,6 +222,11 @@ public final class ClusterPortHandler implements StreamListener {
                     });
             case CertificateMessage.ApiKeyRequest request ->
                     aside(() -> link.send(trust.issuer().rekey(request)));
+            case CertificateMessage.EnrollRequest request ->
+                    aside(() ->
+                            link.send(
+                                    trust.enrollments()
+                                            .enroll(link.nodeId(), link.remoteAddress(), request)));
             case CertificateMessage.MemberQuery(var node) ->
                     aside(() -> link.send(trust.status(node)));
             case CertificateMessage.ApiCertificate present ->

@@ -492,6 +492,7 @@ public final class WorkerRole implements AgentListener, AutoCloseable {
                 owner.revoked(serials);
                 hasRevocations = true;
             }
+            case CertificateMessage.EnrollReply reply -> certificates.enrollment().received(reply);
             case CertificateMessage.ApiCertificate reply -> certificates.received(reply);
             case CertificateMessage.MemberStatus status -> members.received(status);
             case RoleMessage.RaftJoined answer -> raftJoined(answer);

@@ -4,6 +4,7 @@ import belt.api.CertificateMessage;
 import belt.control.ops.ResourceOps;
 import belt.core.BeltException;
 import belt.core.Secret;
+import belt.daemon.config.DaemonProblem;
 import belt.http.json.JsonBodies;
 import belt.model.StoredResource;
 import belt.model.state.AccessPolicy;
@@ -35,24 +36,10 @@ public record ApiCertificateIssuer(Store store, ResourceOps resources, InstantSo
 
     public CertificateMessage.ApiCertificate renew(CertificateMessage.ApiCertificate present) {
         try {
-            Map<String, String> files = mirroredKeys();
-            String root = files.get(ROOT);
-            String key = files.get(KEY);
-            if (root == null || key == null) {
-                return failure("the cluster has no copy of the operator CA");
-            }
-            var ca = OperatorCa.of(root, Secret.of(key), clock);
-            if (!Validity.of(ca.root()).contains(clock.instant())) {
-                return failure(
-                        "the operator CA "
-                                + Validity.of(ca.root()).describeViolation(clock.instant()));
-            }
             return new CertificateMessage.ApiCertificate(
-                    ca.renewServer(Pem.certificates(present.pem()).getFirst()).pem(), "");
+                    requireCa().renewServer(Pem.certificates(present.pem()).getFirst()).pem(), "");
         } catch (BeltException | CertificateRejected e) {
-            return failure(String.valueOf(e.getMessage()));
-        } catch (IOException | ApiError _) { // the parser's message could quote a key
-            return failure("the cluster's copy of the operator CA is damaged");
+            return new CertificateMessage.ApiCertificate("", String.valueOf(e.getMessage()));
         }
     }
 
@@ -89,6 +76,27 @@ public record ApiCertificateIssuer(Store store, ResourceOps resources, InstantSo
         }
     }
 
+    /// @throws BeltException if the mirror has no usable operator CA
+    OperatorCa requireCa() {
+        Map<String, String> files;
+        try {
+            files = mirroredKeys();
+        } catch (IOException | ApiError _) { // the parser's message could quote a key
+            throw failure("the cluster's copy of the operator CA is damaged");
+        }
+        String root = files.get(ROOT);
+        String key = files.get(KEY);
+        if (root == null || key == null) {
+            throw failure("the cluster has no copy of the operator CA");
+        }
+        var ca = OperatorCa.of(root, Secret.of(key), clock);
+        if (!Validity.of(ca.root()).contains(clock.instant())) {
+            throw failure(
+                    "the operator CA " + Validity.of(ca.root()).describeViolation(clock.instant()));
+        }
+        return ca;
+    }
+
     /// A part of the mirror is a deflated JSON object that maps file names to their content.
     private Map<String, String> mirroredKeys() throws IOException {
         var files = new HashMap<String, String>();
@@ -107,7 +115,7 @@ public record ApiCertificateIssuer(Store store, ResourceOps resources, InstantSo
         return files;
     }
 
-    private static CertificateMessage.ApiCertificate failure(String reason) {
-        return new CertificateMessage.ApiCertificate("", reason);
+    private static BeltException failure(String reason) {
+        return new BeltException.OperationFailed(DaemonProblem.STATE, reason);
     }
 }

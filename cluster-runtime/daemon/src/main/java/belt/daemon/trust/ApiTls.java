@@ -45,6 +45,7 @@ public final class ApiTls {
     private final Path roots;
     private List<FileVersion> versions = List.of();
     private @Nullable Material material;
+    private Runnable onCreated = () -> {};
 
     public ApiTls(Path folder) {
         this.certificate = folder.resolve("server.pem");
@@ -53,7 +54,7 @@ public final class ApiTls {
         this.roots = folder.resolve("ca.pem");
     }
 
-    /// False on a node that joined by itself and has not been provisioned.
+    /// False until the node has its first certificate.
     public boolean exists() {
         return Files.exists(certificate);
     }
@@ -130,6 +131,55 @@ public final class ApiTls {
                 new CurrentKeyManager(() -> current().credentials()),
                 new CheckingTrustManager(chain ->
                         new ApiClientCheck(current().roots(), identity, clock).verify(chain)));
+    }
+
+    /// Runs an action once the files exist, which may be now.
+    public synchronized void whenCreated(Runnable action) {
+        if (exists()) {
+            action.run();
+        } else {
+            onCreated = action;
+        }
+    }
+
+    /// Writes the first files. Provisioning may be writing its own at the same time, the key before the certificate; they are never overwritten.
+    synchronized void create(String pem, Secret keyPem, String rootPem) {
+        if (exists()) {
+            return;
+        }
+        var credentials = Credentials.of(pem, keyPem);
+        try {
+            Files.createDirectories(
+                    key.resolveSibling(".").normalize(),
+                    PosixFilePermissions.asFileAttribute(
+                            PosixFilePermissions.fromString("rwx------")));
+            AtomicFile.of(roots).withMode("rw-r--r--").write(rootPem);
+            if (Files.exists(key)
+                    && Files.getLastModifiedTime(key)
+                            .toInstant()
+                            .plusSeconds(60)
+                            .isBefore(Files.getLastModifiedTime(roots).toInstant())) {
+                Files.delete(key); // left by an interrupted attempt
+            }
+            writeNew(key, keyPem.reveal(), "rw-------");
+            writeNew(certificate, pem, "rw-r--r--");
+        } catch (IOException e) {
+            throw unusable(e);
+        }
+        LOG.info(
+                "first API certificate, expires at {}",
+                credentials.certificate().getNotAfter().toInstant());
+        onCreated.run();
+    }
+
+    private static void writeNew(Path file, String text, String mode) throws IOException {
+        Path complete = file.resolveSibling(file.getFileName() + ".first");
+        AtomicFile.of(complete).withMode(mode).write(text);
+        try {
+            Files.createLink(file, complete);
+        } finally {
+            Files.delete(complete);
+        }
     }
 
     /// Installs a renewed certificate. The key stays, so one atomic write is enough.

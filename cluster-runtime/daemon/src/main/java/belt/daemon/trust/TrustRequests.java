@@ -24,6 +24,7 @@ public final class TrustRequests {
     private final MemberCheck members;
     private final CertificateRecovery recovery;
     private final ApiCertificateIssuer issuer;
+    private final EnrollmentServer enrollments;
 
     public TrustRequests(Store store, Proposer proposer, CaLoader cas) {
         this.store = store;
@@ -31,6 +32,7 @@ public final class TrustRequests {
         this.members = MemberCheck.anyMember(cas.identity(), clock);
         this.recovery = new CertificateRecovery(store, proposer, cas);
         this.issuer = new ApiCertificateIssuer(store, new ResourceOps(store, proposer), clock);
+        this.enrollments = new EnrollmentServer(store, issuer);
     }
 
     /// Checks a peer's certificate.
@@ -66,5 +68,9 @@ public final class TrustRequests {
 
     public ApiCertificateIssuer issuer() {
         return issuer;
+    }
+
+    public EnrollmentServer enrollments() {
+        return enrollments;
     }
 }

@@ -80,4 +80,19 @@ class BundlePeersTest {
         }
         assertThat(own).isEqualTo(BundlePeers.OWN_COPIES);
     }
+
+    @Test
+    void eachSiteGetsItsOwnCopiesAndSources() {
+        for (int i = 0; i < BundlePeers.SITE_COPIES; i++) {
+            assertThat(peers.nextInSite(DIGEST, "a", "a" + i, Set.of()))
+                    .isEqualTo(new BundlePeers.Self());
+            assertThat(peers.nextInSite(DIGEST, "b", "b" + i, Set.of("a0")))
+                    .isEqualTo(new BundlePeers.Self());
+        }
+
+        assertThat(peers.nextInSite(DIGEST, "b", "next", Set.of("a0")))
+                .isEqualTo(new BundlePeers.Nobody());
+        assertThat(peers.nextInSite(DIGEST, "b", "next", Set.of("a0", "b1")))
+                .isEqualTo(new BundlePeers.Peer("b1"));
+    }
 }

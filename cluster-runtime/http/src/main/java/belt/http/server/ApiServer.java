@@ -48,10 +48,12 @@ public final class ApiServer implements AutoCloseable {
     private final Server server;
     private final List<SocketFile> socketFiles = new ArrayList<>();
     private final HeadDeadline headDeadline;
+    private final SlowClientLimiter slowClients;
     private final Semaphore longHeads = new Semaphore(LONG_HEADS);
 
     private ApiServer(Server server, Duration headTime) {
         this.server = server;
+        this.slowClients = new SlowClientLimiter(server, WAITING_CONNECTIONS);
         this.headDeadline = new HeadDeadline(server, headTime);
     }
 
@@ -80,9 +82,9 @@ public final class ApiServer implements AutoCloseable {
                 case Listener.Loopback(var port) -> api.addLoopback(port);
             }
         }
-        var slowClients = new SlowClientLimiter(jetty, WAITING_CONNECTIONS);
+
         for (var connector : jetty.getConnectors()) {
-            connector.addEventListener(slowClients);
+            connector.addEventListener(api.slowClients);
             connector.addEventListener(api.headDeadline);
         }
         try {
@@ -103,6 +105,27 @@ public final class ApiServer implements AutoCloseable {
                     .withDetail(String.valueOf(e.getMessage()));
         }
         return api;
+    }
+
+    /// Adds a listener to the running server.
+    ///
+    /// @throws BeltException.Conflict if the port is in use
+    public synchronized void listen(Listener.Tls tls) {
+        if (!server.isRunning()) {
+            return;
+        }
+        addTls(tls);
+        var connector = List.of(server.getConnectors()).getLast();
+        connector.addEventListener(slowClients);
+        connector.addEventListener(headDeadline);
+        server.manage(connector);
+        try {
+            connector.start();
+        } catch (Exception e) { // LifeCycle.start declares Exception
+            server.removeConnector(connector);
+            throw new BeltException.Conflict(
+                    HttpProblem.CANNOT_LISTEN, "cannot listen on " + tls.where(), e);
+        }
     }
 
     private static QueuedThreadPool threads() {
@@ -197,7 +220,7 @@ public final class ApiServer implements AutoCloseable {
 
     /// Stops immediately: aborts running requests and removes the socket files.
     @Override
-    public void close() {
+    public synchronized void close() {
         headDeadline.stop();
         try {
             server.stop();

@@ -222,4 +222,9 @@ public final class Fields {
     private String asText(String name, @Nullable Object value) {
         return Objects.requireNonNullElse(cast(name, value, String.class, "string"), "");
     }
+
+    /// The names of the members.
+    public List<String> names() {
+        return members.keySet().stream().map(String::valueOf).toList();
+    }
 }

@@ -86,7 +86,11 @@ final class NodePings {
     }
 
     List<Reached> answeringPromptly(List<Machine> machines) throws InterruptedException {
-        Patience prompt = Patience.of(Duration.ofSeconds(1), Duration.ofSeconds(3));
+        // Among many doubtful machines some always hang.
+        Patience prompt =
+                Patience.of(
+                        Duration.ofSeconds(1),
+                        Duration.ofSeconds(machines.size() > MAX_PARALLEL ? 1 : 3));
         return answering(machines, _ -> prompt, ClusterClient.MAX_CONCURRENT_REQUESTS);
     }
 

@@ -146,12 +146,12 @@ public final class CertificateInspector {
         return found;
     }
 
-    /// Once the recorded certificate is due, the node should have renewed it, so the node is asked.
+    /// Once the recorded certificate is due, the node should have renewed it, so the node is asked. One that the leader issued is not recorded.
     private CertificateStatus ofApi(Machine machine, Instant now) {
         X509Certificate stored = read(cluster.serverCertificate(machine.name()));
         var recorded =
                 CertificateStatus.of(machine.name(), CertificateStatus.Kind.SERVER, stored, now);
-        if (stored == null || !Validity.of(stored).needsRenewal(now)) {
+        if (stored != null && !Validity.of(stored).needsRenewal(now)) {
             return recorded;
         }
         try {

@@ -10,7 +10,6 @@ import belt.operations.access.api.SwarmProblem;
 import belt.operations.access.ssh.ClusterSsh;
 import belt.operations.diagnosis.doctor.Probes.Depth;
 import belt.operations.workspace.cluster.ClusterProviders;
-import belt.operations.workspace.cluster.Nodes;
 import belt.operations.workspace.cluster.TranslatedServers;
 import belt.operations.workspace.invocation.Limits;
 import belt.operations.workspace.invocation.Reporter;
@@ -127,11 +126,7 @@ public final class Examination {
                         known,
                         new Probes.Options(depth, List.copyOf(silent.keySet()), direct, this::say));
         var unknown = new ArrayList<>(probed.unknown());
-        long untested =
-                known.stream()
-                        .filter(each ->
-                                each.relayed() && !Nodes.lacksCertificate(cluster, each.machine()))
-                        .count();
+        long untested = known.stream().filter(each -> each.relayed()).count();
         if (untested > 0) {
             unknown.add(
                     "whether this computer reaches the API of "
@@ -277,7 +272,7 @@ public final class Examination {
 
         var members = new ArrayList<Known>();
         List<Outcome<Known>> outcomes =
-                new NodeSurvey(cluster, apis, clock, depth == Depth.BRIEF, out).run(machines);
+                new NodeSurvey(apis, clock, depth == Depth.BRIEF, out).run(machines);
         var problems = new LinkedHashMap<Machine, BeltException>();
         for (int i = 0; i < outcomes.size(); i++) {
             switch (outcomes.get(i)) {

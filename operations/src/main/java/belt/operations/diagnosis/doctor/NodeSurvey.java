@@ -7,9 +7,7 @@ import belt.client.NodeQuery;
 import belt.core.Outcome;
 import belt.operations.access.api.Apis;
 import belt.operations.access.api.NodeQueries;
-import belt.operations.workspace.cluster.Nodes;
 import belt.operations.workspace.invocation.Reporter;
-import belt.operations.workspace.state.ClusterState;
 import belt.provider.Machine;
 import java.time.Duration;
 import java.time.Instant;
@@ -22,8 +20,7 @@ import java.util.stream.Collectors;
 
 /// Collects what nodes know about themselves. Healthy workers are asked through the leader. The operator connects to the managers, to
 /// nodes that the leader cannot ask, and to a sample of the others, because only that tests the route to their API.
-record NodeSurvey(
-        ClusterState cluster, Apis apis, InstantSource clock, boolean brief, Reporter out) {
+record NodeSurvey(Apis apis, InstantSource clock, boolean brief, Reporter out) {
 
     static final int DIRECT_SAMPLE = 32;
 
@@ -43,13 +40,11 @@ record NodeSurvey(
                         this::askDirectly);
     }
 
-    /// A worker that joined at first boot has no API port to test.
     private List<Machine> outsideSample(List<Machine> machines) {
         var shuffled = new ArrayList<>(machines);
         Collections.shuffle(shuffled);
         Set<String> sample =
                 shuffled.stream()
-                        .filter(machine -> !Nodes.lacksCertificate(cluster, machine))
                         .limit(DIRECT_SAMPLE)
                         .map(Machine::name)
                         .collect(Collectors.toSet());

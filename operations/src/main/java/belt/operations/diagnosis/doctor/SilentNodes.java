@@ -21,7 +21,6 @@ import belt.provision.ssh.SshSession;
 import belt.provision.ssh.connect.SshProblem;
 import belt.provision.ssh.connect.SshTarget;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -192,14 +191,7 @@ public record SilentNodes(ClusterState cluster, ClusterSsh ssh, int apiPort) {
                     List.of(String.valueOf(problem.getMessage())),
                     "belt repair NODE");
         }
-        var certificate = cluster.serverCertificate(node);
-        if (problem instanceof BeltException.Unreachable
-                && Files.isDirectory(certificate.resolveSibling("."))
-                && !Files.exists(certificate)) {
-            String why =
-                    node + " has no API certificate: it joined automatically or is not a node yet";
-            return new Finding(Cause.NODE_SILENT, List.of(node), List.of(why), "belt repair NODE");
-        }
+
         return silent(node, problem);
     }
 

@@ -43,6 +43,9 @@ public final class JoinFinish implements Finish {
     private static final String ROLE = "join.role";
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
 
+    /// With more missing machines than this, a poll lists all nodes, so large orders poll less often.
+    private static final int MANY = 100;
+
     private final ClusterState cluster;
     private final ClusterProviders providers;
     private final Apis apis;
@@ -53,7 +56,7 @@ public final class JoinFinish implements Finish {
     private final Progress progress;
     private final JoinRole role;
 
-    private List<NodeSummary> lastSeen = List.of();
+    private List<NodeSummary> managersSeen = List.of();
 
     public JoinFinish(
             ClusterState cluster,
@@ -142,6 +145,9 @@ public final class JoinFinish implements Finish {
     public List<Outcome<Machine>> run(
             Collection<Machine> machines, StageLog log, Predicate<String> optional)
             throws InterruptedException {
+        if (machines.isEmpty()) {
+            return List.of();
+        }
         var early = new JoinDeadline(machines, timeout);
         var left = new LinkedHashMap<String, Machine>();
         machines.forEach(machine -> left.put(machine.name(), machine));
@@ -163,7 +169,7 @@ public final class JoinFinish implements Finish {
                                 ? "although similar machines have"
                                 : "within " + timeout.toSeconds() + " s";
                 ClusterSites sites = ClusterSites.of(cluster);
-                List<ManagerPlace> managers = ManagerPlace.of(cluster, lastSeen);
+                List<ManagerPlace> managers = ManagerPlace.of(cluster, managersSeen);
                 left.values()
                         .forEach(machine ->
                                 outcomes.add(
@@ -178,7 +184,11 @@ public final class JoinFinish implements Finish {
             providers
                     .around(progress)
                     .waiting()
-                    .pause(POLL_INTERVAL, left.size() + " machines to join");
+                    .pause(
+                            left.size() > MANY
+                                    ? POLL_INTERVAL.multipliedBy(1 + machines.size() / 1000)
+                                    : POLL_INTERVAL,
+                            left.size() + " machines to join");
         }
         return outcomes;
     }
@@ -196,8 +206,10 @@ public final class JoinFinish implements Finish {
         Map<String, WaitingNode> waiting;
         try {
             ClusterClient client = manager();
-            lastSeen = client.nodes().list();
-            nodes = MachineNodes.of(cluster, lastSeen).byName();
+            if (managersSeen.isEmpty()) {
+                managersSeen = client.nodes().list(Map.of("role", List.of("manager")));
+            }
+            nodes = MachineNodes.lookUp(cluster, client, List.copyOf(left.keySet())).byName();
             waiting =
                     role == JoinRole.WORKER
                             ? Map.of()

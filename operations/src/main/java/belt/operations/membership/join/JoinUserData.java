@@ -18,6 +18,7 @@ import belt.operations.machines.node.NodeProvisioning;
 import belt.operations.machines.node.WireGuardSetup;
 import belt.operations.workspace.cluster.ClusterProviders;
 import belt.operations.workspace.cluster.MachineLabels;
+import belt.operations.workspace.cluster.OutcomeSummary;
 import belt.operations.workspace.state.ClusterState;
 import belt.provider.Capability;
 import belt.provider.CreateRequest;
@@ -203,6 +204,45 @@ public final class JoinUserData {
     /// Gives the managers the bundles now, so that later machines need not wait for that.
     public void prepare() throws InterruptedException {
         shelve(apis.manager().client().nodes().list(), bundles());
+    }
+
+    /// Makes sure that at least one manager serves a bundle. From now on, {@link #of} stages nothing by itself.
+    public void stageOnce(NodeBundle bundle) throws InterruptedException {
+        staged = true;
+        List<NodeSummary> managers =
+                apis.manager().client().nodes().list(Map.of("role", List.of("manager"))).stream()
+                        .filter(NodeSummary::reachable)
+                        .toList();
+        MachineNodes mapping = MachineNodes.of(cluster, managers);
+        List<Machine> machines =
+                managers.stream().flatMap(node -> mapping.findMachine(node).stream()).toList();
+        SshClient client = ssh.client(machines);
+        List<Outcome<Boolean>> outcomes =
+                new Fanout(machines.size())
+                        .run(
+                                machines.stream()
+                                        .map(machine ->
+                                                new Fanout.Job<>(
+                                                        machine.name(),
+                                                        () -> offer(client, machine, bundle)))
+                                        .toList());
+        if (OutcomeSummary.values(outcomes).contains(true)) {
+            return;
+        }
+        for (int i = 0; i < machines.size(); i++) {
+            if (outcomes.get(i) instanceof Outcome.Done<Boolean>) {
+                put(client, machines.get(i), List.of(bundle));
+                return;
+            }
+        }
+        OutcomeSummary.require(outcomes, "cannot serve node bundles");
+    }
+
+    private static boolean offer(SshClient client, Machine machine, NodeBundle bundle)
+            throws InterruptedException {
+        try (var session = client.connect(ClusterSsh.target(machine))) {
+            return BundleCache.offer(session, bundle);
+        }
     }
 
     /// Those that joining machines may get.

@@ -38,8 +38,8 @@ public final class Nodes {
         return provider.equals("generic");
     }
 
-    /// Whether a node has no certificate for its API, as far as the folder knows: it joined by itself, or was not provisioned
-    /// to the end. A folder that has no node's certificate, such as another operator's, knows nothing of them.
+    /// Whether no operator has issued an API certificate for a node. It may have one from the leader, unless its beltd is older or its setup
+    /// is unfinished. A folder that has no node's certificate, such as another operator's, knows nothing of them.
     public static boolean lacksCertificate(ClusterState cluster, Machine machine) {
         Path certificate = cluster.serverCertificate(machine.name());
         return !Files.exists(certificate)
