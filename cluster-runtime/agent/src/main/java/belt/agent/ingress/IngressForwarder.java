@@ -44,12 +44,18 @@ public final class IngressForwarder implements AutoCloseable {
     }
 
     private final Timer timer;
+    private final RelayLimit limit;
     private final ReentrantLock lock = new ReentrantLock();
     private final Map<Key, Served> ports = new HashMap<>();
     private volatile BiConsumer<Integer, Protocol> regained = (_, _) -> {};
     private boolean closed;
 
     public IngressForwarder(Timer timer) {
+        this(timer, RelayLimit.ofHeap());
+    }
+
+    IngressForwarder(Timer timer, RelayLimit limit) {
+        this.limit = limit;
         this.timer = timer;
     }
 
@@ -151,8 +157,15 @@ public final class IngressForwarder implements AutoCloseable {
                 switch (key.protocol()) {
                     case TCP ->
                             new TcpListener(
-                                    new InetSocketAddress(key.port()), served.backends, timer);
-                    case UDP -> new UdpListener(new InetSocketAddress(key.port()), served.backends);
+                                    new InetSocketAddress(key.port()),
+                                    served.backends,
+                                    timer,
+                                    limit.connections());
+                    case UDP ->
+                            new UdpListener(
+                                    new InetSocketAddress(key.port()),
+                                    served.backends,
+                                    limit.flows());
                     case SCTP -> null;
                 };
         if (listener == null) {

@@ -36,6 +36,7 @@ public final class PrivatePorts implements AutoCloseable {
     private record Binding(Listener listener, Map<TaskId, Target> tasks) {}
 
     private final Timer timer;
+    private final RelayLimit limit = RelayLimit.ofHeap();
     private final Map<Key, Binding> bindings = new HashMap<>();
     private boolean closed;
 
@@ -68,8 +69,9 @@ public final class PrivatePorts implements AutoCloseable {
         var destination = new LocalTasks(tasks);
         Listener listener =
                 port.protocol() == Protocol.UDP
-                        ? new UdpListener(port.socketAddress(), destination)
-                        : new TcpListener(port.socketAddress(), destination, timer);
+                        ? new UdpListener(port.socketAddress(), destination, limit.flows())
+                        : new TcpListener(
+                                port.socketAddress(), destination, timer, limit.connections());
         try {
             listener.open();
         } catch (IOException e) {

@@ -11,15 +11,16 @@ import java.nio.channels.ClosedChannelException;
 import java.nio.channels.ServerSocketChannel;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.Semaphore;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// A published TCP port: each connection is two virtual threads, one a direction. A half-close by one side is passed
-/// on, and the other may still send; when one side fails, both are closed.
+/// on, and the other may still send; when one side fails, both are closed. Connections beyond the limit wait in the kernel.
 final class TcpListener implements Listener {
     private static final Logger LOG = LoggerFactory.getLogger(TcpListener.class);
-    private static final int BACKLOG = 1024;
+    private static final int BACKLOG = 65_535;
     private static final int BUFFER = 16 * 1024;
     private static final Duration BREATH = Duration.ofMillis(100);
 
@@ -27,9 +28,12 @@ final class TcpListener implements Listener {
     private final InetSocketAddress address;
     private final Destination destination;
     private final Timer timer;
+    private final Semaphore permits;
     private volatile @Nullable ServerSocketChannel channel;
 
-    TcpListener(InetSocketAddress address, Destination destination, Timer timer) {
+    TcpListener(
+            InetSocketAddress address, Destination destination, Timer timer, Semaphore permits) {
+        this.permits = permits;
         this.port = address.getPort();
         this.address = address;
         this.destination = destination;
@@ -58,6 +62,7 @@ final class TcpListener implements Listener {
         while (from.isOpen()) {
             try {
                 Socket client = from.accept().socket();
+                permits.acquireUninterruptibly();
                 Thread.ofVirtual().name("ingress " + port).start(() -> serve(client));
             } catch (ClosedChannelException e) {
                 return;
@@ -93,6 +98,8 @@ final class TcpListener implements Listener {
             LOG.debug("connection to published port {} failed: {}", port, e.getMessage());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
+        } finally {
+            permits.release();
         }
     }
 

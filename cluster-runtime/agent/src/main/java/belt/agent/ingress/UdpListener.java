@@ -9,6 +9,7 @@ import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -18,7 +19,6 @@ import org.slf4j.LoggerFactory;
 final class UdpListener implements Listener {
     private static final Logger LOG = LoggerFactory.getLogger(UdpListener.class);
     private static final int MAX_DATAGRAM_BYTES = 65_535;
-    private static final int MAX_FLOWS = 4_096;
 
     /// Half the time for which the kernel's connection tracking keeps an answered UDP flow.
     private static final Duration IDLE = Duration.ofSeconds(60);
@@ -26,11 +26,13 @@ final class UdpListener implements Listener {
     private final int port;
     private final InetSocketAddress address;
     private final Destination destination;
+    private final Semaphore permits;
     private final ConcurrentHashMap<SocketAddress, DatagramSocket> flows =
             new ConcurrentHashMap<>();
     private volatile @Nullable DatagramSocket socket;
 
-    UdpListener(InetSocketAddress address, Destination destination) {
+    UdpListener(InetSocketAddress address, Destination destination, Semaphore permits) {
+        this.permits = permits;
         this.port = address.getPort();
         this.address = address;
         this.destination = destination;
@@ -76,12 +78,16 @@ final class UdpListener implements Listener {
     private @Nullable DatagramSocket begin(DatagramSocket answerFrom, SocketAddress client)
             throws IOException, InterruptedException {
         Optional<Destination.Flow> opened =
-                flows.size() < MAX_FLOWS ? destination.openFlow() : Optional.empty();
+                permits.availablePermits() > 0 ? destination.openFlow() : Optional.empty();
         if (opened.isEmpty()) {
             return null; // dropped, as UDP does
         }
         DatagramSocket flow = opened.get().socket();
         flow.setSoTimeout((int) IDLE.toMillis());
+        if (!permits.tryAcquire()) {
+            flow.close();
+            return null;
+        }
         flows.put(client, flow);
         Thread.ofVirtual()
                 .name("ingress udp back " + port)
@@ -104,6 +110,7 @@ final class UdpListener implements Listener {
             onRefusal.run(); // reported as "connection refused"
         } finally {
             flows.remove(client, flow);
+            permits.release();
         }
     }
 

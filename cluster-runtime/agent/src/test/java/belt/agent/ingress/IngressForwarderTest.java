@@ -8,6 +8,7 @@ import belt.agent.testing.FakeTimer;
 import belt.api.NetworkMessage.Backend;
 import belt.api.NetworkMessage.IngressPort;
 import belt.api.NetworkMessage.IngressTable;
+import belt.core.Deadline;
 import belt.core.testkit.Ports;
 import belt.model.NodeId;
 import belt.model.Protocol;
@@ -23,6 +24,7 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.Semaphore;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -192,6 +194,29 @@ class IngressForwarderTest {
             assertThat(new String(answer.getData(), 0, answer.getLength(), UTF_8))
                     .isEqualTo("pong");
             assertThat(answer.getPort()).isEqualTo(port);
+        }
+    }
+
+    @Test
+    void connectionsBeyondTheLimitWaitForTheirTurn() throws Exception {
+        int port = Ports.free();
+        var limit = new RelayLimit(new Semaphore(1), new Semaphore(1));
+        try (Echo echo = Echo.named("e");
+                var limited = new IngressForwarder(timer, limit)) {
+            limited.apply(table(port, Protocol.TCP, echo.backend()));
+            try (var first = new Socket(InetAddress.getLoopbackAddress(), port);
+                    var second = new Socket(InetAddress.getLoopbackAddress(), port)) {
+                second.setSoTimeout(10_000);
+                second.shutdownOutput();
+                assertThat(
+                                Deadline.in(Duration.ofSeconds(10))
+                                        .await(
+                                                Duration.ofMillis(5),
+                                                limit.connections()::hasQueuedThreads))
+                        .isTrue();
+                first.shutdownOutput();
+                assertThat(second.getInputStream()).hasContent("e:");
+            }
         }
     }
 }
