@@ -395,6 +395,7 @@ public sealed interface NetworkMessage extends Message {
     /// @param others tasks that are not on the ingress network: processes on the network of their node, and tasks of
     ///     older nodes
     /// @param onDemand whether the node must subscribe to the service when a client first connects to the port
+    /// @param proxy whether it belongs to the reverse proxy
     record MeshPort(
             int published,
             Protocol protocol,
@@ -402,7 +403,8 @@ public sealed interface NetworkMessage extends Message {
             int target,
             boolean hidesClient,
             List<Backend> others,
-            boolean onDemand) {
+            boolean onDemand,
+            boolean proxy) {
         public MeshPort {
             others = List.copyOf(others);
         }
@@ -414,17 +416,19 @@ public sealed interface NetworkMessage extends Message {
                 int target,
                 boolean hidesClient,
                 List<Backend> others) {
-            this(published, protocol, service, target, hidesClient, others, false);
+            this(published, protocol, service, target, hidesClient, others, false, false);
         }
 
         public MeshPort asOnDemand() {
-            return new MeshPort(published, protocol, service, target, hidesClient, others, true);
+            return new MeshPort(
+                    published, protocol, service, target, hidesClient, others, true, proxy);
         }
 
         /// Without the {@link #others} of other sites.
         public MeshPort within(String site) {
             List<Backend> near = others.stream().filter(each -> each.site().equals(site)).toList();
-            return new MeshPort(published, protocol, service, target, hidesClient, near, onDemand);
+            return new MeshPort(
+                    published, protocol, service, target, hidesClient, near, onDemand, proxy);
         }
     }
 

@@ -85,7 +85,7 @@ class NodeNetworksIT {
             var sent = new CompletableFuture<Message>();
             networks.directory().use(sent::complete);
             // The forwarder binds no SCTP ports, so nothing listens outside the namespace.
-            var port = new MeshPort(8080, Protocol.SCTP, WEB, 80, false, List.of(), true);
+            var port = new MeshPort(8080, Protocol.SCTP, WEB, 80, false, List.of(), true, false);
             CompletableFuture<Void> applied =
                     networks.apply(
                             TableFile.empty()

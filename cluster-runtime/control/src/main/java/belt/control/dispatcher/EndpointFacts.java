@@ -254,7 +254,9 @@ final class EndpointFacts {
                                 service.id(),
                                 port.target(),
                                 hiding.contains("true") || hiding.contains(text(port)),
-                                others(service, port, view)))
+                                others(service, port, view),
+                                false,
+                                ProxyLabels.isProxy(service.spec().labels())))
                 .toList();
     }
 

@@ -144,6 +144,10 @@ public record MeshRules(NetworkTable table, Host host, NetworkDelivery ingress) 
                         ranges(family));
         String in = "oifname " + NODE_LINK + " ";
         return List.of(
+                // a visitor whom beltd relays must not pass for a client from a private range
+                in
+                        + "meta l4proto tcp ct original proto-dst { 80, 443 } ct original %s daddr %s masquerade fully-random"
+                                .formatted(family, ingressAddress(family)),
                 in + family + " saddr { " + unroutable + " } " + asNode,
                 in + "ct mark & %1$s == %1$s ".formatted(Marks.TO_INGRESS_HIDDEN) + asNode,
                 // the engine gives out the same addresses on every node, and a task could not tell
@@ -188,7 +192,7 @@ public record MeshRules(NetworkTable table, Host host, NetworkDelivery ingress) 
     }
 
     private List<String> redirections(MeshPort port, String protocol, String family) {
-        NetworkTable.Targets targets = table.targets(port);
+        NetworkTable.Targets targets = table.targets(port, host.address());
         var tasks = new ArrayList<String>();
         var nodes = new ArrayList<String>();
         var own = new ArrayList<Integer>();

@@ -26,6 +26,10 @@ record ForwardPolicy(Host host, Path root) {
             List.of("etc/sysctl.d", "run/sysctl.d", "usr/local/lib/sysctl.d", "usr/lib/sysctl.d");
     private static final String OWN_FILE = "90-belt.conf";
 
+    /// Containers must not advertise routes to the node.
+    private static final Pattern NOT_UPLINK =
+            Pattern.compile("all|default|lo|(belt|bvx|docker|veth).*|(br-|b[ct])[a-z0-9]{12}");
+
     /// Where provisioning records the values that it changed.
     private static final String BEFORE = "etc/belt/sysctl.before";
 
@@ -46,9 +50,25 @@ record ForwardPolicy(Host host, Path root) {
         return host.in(
                 Host.NODE,
                 () -> {
+                    if (family.equals("ip6")) {
+                        keepAdvertisedRoutes();
+                    }
                     Sysctl.own().set(key(family), "1");
                     return 1;
                 });
+    }
+
+    /// With `accept_ra=1`, enabling forwarding would delete the default route that a router has advertised.
+    private static void keepAdvertisedRoutes() throws IOException {
+        try (Stream<Path> links = Files.list(Path.of("/proc/sys/net/ipv6/conf"))) {
+            for (Path link : links.toList()) {
+                Path setting = link.resolve("accept_ra");
+                if (!NOT_UPLINK.matcher(link.getFileName().toString()).matches()
+                        && lines(setting).equals(List.of("1"))) {
+                    Files.writeString(setting, "2");
+                }
+            }
+        }
     }
 
     /// Sets the policy where an older build turned forwarding on before the engine started, which then set none.

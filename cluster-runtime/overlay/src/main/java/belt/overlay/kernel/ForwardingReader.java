@@ -98,7 +98,7 @@ final class ForwardingReader {
     private Port port(MeshPort port, Map<KernelEntry, String> wanted) throws InterruptedException {
         PortKey key = PortKey.of(port);
         var targets = new ArrayList<String>();
-        NetworkTable.Targets chosen = table.targets(port);
+        NetworkTable.Targets chosen = table.targets(port, host.address());
         DesiredState.addresses(chosen.endpoints(), "ip")
                 .forEach(address -> targets.add(address + ":" + port.target()));
         chosen.others().forEach(each -> targets.add(each.address() + ":" + each.port()));

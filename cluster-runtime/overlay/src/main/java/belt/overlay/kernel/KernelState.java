@@ -51,6 +51,7 @@ final class KernelState {
     private final Map<String, NetworkDelivery> open = new HashMap<>();
     private final StaleFlows flows;
     private final NodeGuard guard;
+    private final Ipv6Entry ipv6;
     private final Tunnel tunnel;
     private final SiteTunnel sites;
 
@@ -78,6 +79,7 @@ final class KernelState {
         this.ports = ports;
         this.flows = new StaleFlows(host);
         this.guard = new NodeGuard(host);
+        this.ipv6 = new Ipv6Entry(host, ports);
         this.tunnel = new Tunnel(host, keys);
         this.sites = new SiteTunnel(host, keys);
         this.desiredState = new DesiredState(table, host, ports);
@@ -159,6 +161,9 @@ final class KernelState {
         writer.change(before, after).forEach(this::doubt);
         for (String place : inOrder(doubtful)) {
             repair(place);
+        }
+        if (complete) {
+            ipv6.follow(table);
         }
         return doubtful.isEmpty() && guarded;
     }
@@ -283,6 +288,7 @@ final class KernelState {
                 namespaces.close(place);
             }
         }
+        ipv6.repair();
         int wrong = guard.repair();
         var places = new HashSet<>(open.keySet());
         places.add(Host.NODE);
@@ -313,6 +319,7 @@ final class KernelState {
     ///
     /// @return the number of repairs
     int repairForwarding() throws InterruptedException {
+        ipv6.repair();
         return mesh == null ? 0 : mesh.consent();
     }
 

@@ -36,10 +36,14 @@ final class TaskNamespaces {
     }
 
     private String place(String task) {
+        return place(host, task);
+    }
+
+    static String place(Host host, String task) {
         return host.place("task-" + task);
     }
 
-    private static String link(String task) {
+    static String link(String task) {
         return HostLink.PREFIX + ContainerLinks.shortId(task);
     }
 
@@ -89,6 +93,10 @@ final class TaskNamespaces {
         sysctl.set("net.ipv4.conf.default.rp_filter", "0");
         // as in containers: a process can listen on its service's port, whatever its user
         sysctl.set("net.ipv4.ip_unprivileged_port_start", "0");
+        // the visitors of an overloaded proxy wait in its accept queue
+        if (sysctl.find("net.core.somaxconn").isPresent()) {
+            sysctl.set("net.core.somaxconn", "65535");
+        }
         return true;
     }
 

@@ -228,6 +228,19 @@ public final class NetworkTable {
         return choose(new ServiceKey(network, port.service()), port.others());
     }
 
+    /// The targets that a node uses. It keeps visitors with its own proxy, which is the only one that cannot be replaced while this node's
+    /// beltd is stopped.
+    ///
+    /// @param own the node's address
+    public Targets targets(MeshPort port, String own) {
+        Targets all = targets(port);
+        List<Endpoint> local =
+                all.endpoints().stream()
+                        .filter(each -> port.proxy() && each.host().equals(own))
+                        .toList();
+        return local.isEmpty() ? all : new Targets(local, List.of());
+    }
+
     private Targets choose(ServiceKey service, List<Backend> others) {
         var all =
                 new Targets(
