@@ -110,4 +110,22 @@ class RoutesTest {
                 .hasSize(1)
                 .isEqualTo(stored);
     }
+
+    @Test
+    void protectionIsNeverDroppedSilently() throws IOException {
+        for (String key :
+                List.of(
+                        "allow: []",
+                        "allow: ",
+                        "allow: ''",
+                        "allow: [10.1]",
+                        "allow: 10.0.0.0/33",
+                        "basic_auth: ",
+                        "basic_auth: ''",
+                        "basic_auth: nowhere")) {
+            deploy(2, "shop", "{host: a.test, " + key + "}");
+            assertThat(run.err).contains("compose.yaml:2:");
+        }
+        assertThat(services()).isEmpty();
+    }
 }

@@ -121,6 +121,7 @@ public final class Specs {
                 NodeDescription.HTTPS,
                 NodeDescription.PROXY_OPTIONS,
                 NodeDescription.DNS,
+                NodeDescription.PROTECTED_ROUTES,
                 NodeDescription.VOLUMES,
                 NodeDescription.STATE_RESOURCES);
     }

@@ -104,6 +104,9 @@ public record NodeDescription(
     /// As the leader, the node manages DNS records and obtains wildcard certificates.
     public static final String DNS = "dns";
 
+    /// The node supports `basic_auth` and `allow` in routes, and does not give relayed visitors its own address.
+    public static final String PROTECTED_ROUTES = "protected-routes";
+
     /// The node answers diagnostic queries that the leader sends over its session.
     public static final String QUERIES = "queries";
 
@@ -335,6 +338,10 @@ public record NodeDescription(
 
     public boolean knowsLookups() {
         return features.contains(LOOKUPS);
+    }
+
+    public boolean knowsProtectedRoutes() {
+        return features.contains(PROTECTED_ROUTES);
     }
 
     public boolean knowsProxyOptions() {

@@ -63,6 +63,19 @@ public final class AddressPool {
         return find().isPresent();
     }
 
+    /// How many addresses {@link #next} can still find. Unlike the other calls, this costs O(n).
+    public BigInteger countFree() {
+        BigInteger free = overlap(from, to);
+        for (Map.Entry<BigInteger, BigInteger> run : runs.entrySet()) {
+            free = free.subtract(overlap(run.getKey(), run.getValue()));
+        }
+        return free;
+    }
+
+    private BigInteger overlap(BigInteger start, BigInteger end) {
+        return end.min(to).subtract(start.max(from)).add(BigInteger.ONE).max(BigInteger.ZERO);
+    }
+
     private Optional<BigInteger> find() {
         BigInteger start = last == null ? from : last.add(BigInteger.ONE).max(from);
         return freeFrom(start).or(() -> freeFrom(from));

@@ -58,6 +58,16 @@ final class AddressIndex {
         return own != null && hasFree(own, false) && hasFree(own, true);
     }
 
+    int countFree(String network) {
+        var byVersion = new HashMap<Boolean, BigInteger>();
+        for (AddressPool pool : pools.getOrDefault(network, List.of())) {
+            byVersion.merge(pool.subnet().isIpv6(), pool.countFree(), BigInteger::add);
+        }
+        return byVersion.values().stream()
+                .reduce(BigInteger.valueOf(Integer.MAX_VALUE), BigInteger::min)
+                .intValue();
+    }
+
     private static boolean hasFree(List<AddressPool> pools, boolean ipv6) {
         boolean some = false;
         for (AddressPool pool : pools) {

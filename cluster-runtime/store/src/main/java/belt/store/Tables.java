@@ -493,6 +493,11 @@ final class Tables implements View {
     }
 
     @Override
+    public int freeAddresses(String network) {
+        return addresses.countFree(network);
+    }
+
+    @Override
     public Collection<AttachedContainer> attachedContainers() {
         return Collections.unmodifiableCollection(attached.values());
     }

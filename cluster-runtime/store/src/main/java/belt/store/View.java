@@ -104,6 +104,9 @@ public interface View {
     /// Whether an address can be allocated on a network now.
     boolean hasFreeAddress(String network);
 
+    /// How many more tasks or services can get their addresses on a network.
+    int freeAddresses(String network);
+
     /// The standalone containers on the cluster's networks.
     Collection<AttachedContainer> attachedContainers();
 

@@ -159,21 +159,21 @@ final class HttpsState {
                 certificate::pem);
     }
 
-    /// Returns the id of the proxy's config of this name, after creating it if necessary.
-    String ensureConfig(String name, String text) {
-        return store.read(view -> view.fileByName(FileKind.CONFIG, name))
+    /// Returns the id of the proxy's config or secret of this name, after creating it if necessary.
+    String ensureFile(FileKind kind, String name, String text) {
+        return store.read(view -> view.fileByName(kind, name))
                 .map(StoredFile::id)
                 .orElseGet(() ->
                         files.create(
                                 new FileSpec(
-                                        FileKind.CONFIG,
+                                        kind,
                                         name,
                                         Map.of(ProxyLabels.PART, ProxyLabels.CONFIGURATION),
                                         "",
                                         bytes(text))));
     }
 
-    void removeUnusedConfigs() {
+    void removeUnusedFiles() {
         store.read(view ->
                         view.files().stream()
                                 .filter(file ->

@@ -14,6 +14,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.SortedMap;
 
 /// HAProxy's configuration. The same routes give the same text. Of what operators wrote only the components of {@link Route} and
@@ -21,15 +22,18 @@ import java.util.SortedMap;
 ///
 /// @param certificates the names of the secrets by host name
 /// @param thumbprint of the ACME account's key; empty if there is none
-/// @param ipv6 whether published ports arrive by IPv6 too
+/// @param fullNetworks the ids of the routed networks that the proxy cannot join
 record ProxyConfig(
         RouteTable table,
         SortedMap<String, String> certificates,
         String thumbprint,
-        boolean ipv6,
+        RouteAccess access,
+        Set<String> fullNetworks,
         ProxySettings settings) {
     static final String FILE = "/haproxy.cfg";
     static final String LIST = "/certificates.list";
+    static final String ADMISSION = "/admission.lua";
+    static final String USERS = "/users/";
     static final String CHALLENGES = "/.well-known/acme-challenge/";
 
     static final String HEALTH = "/.well-known/belt/health";
@@ -45,7 +49,7 @@ record ProxyConfig(
             """;
 
     String text() {
-        var text = new StringBuilder(base());
+        var text = new StringBuilder(resource("base.cfg"));
         List<RouteTable.Entry> entries = table.entries();
         for (int i = 0; i < entries.size(); i++) {
             text.append(backends("route" + i, entries.get(i)));
@@ -66,18 +70,33 @@ record ProxyConfig(
         return text.toString();
     }
 
-    private static String backends(String name, RouteTable.Entry entry) {
+    boolean reaches(RouteTable.Entry entry) {
+        return !fullNetworks.contains(entry.network());
+    }
+
+    private String backends(String name, RouteTable.Entry entry) {
         Route route = entry.route();
-        if (route.redirect().isEmpty()) {
-            return pools(name, entry.address() + ":" + route.port(), route.protocol());
+        var lines = new ArrayList<>(access.backendRules(route.protection()));
+        if (!route.redirect().isEmpty()) {
+            lines.add(
+                    "http-request redirect code 308 prefix %s://%s"
+                            .formatted(route.https() ? "https" : "http", route.redirect()));
+        } else if (reaches(entry)) {
+            lines.addAll(pools(server(entry), route.protocol()));
+        } else {
+            lines.add("http-request deny deny_status 503");
         }
-        return "\nbackend %s\n    http-request redirect code 308 prefix %s://%s\n"
-                .formatted(name, route.https() ? "https" : "http", route.redirect());
+        return section("backend " + name, lines);
+    }
+
+    /// For a service that is out of reach, a closed port, so that its check fails and raises an alert.
+    private String server(RouteTable.Entry entry) {
+        return reaches(entry) ? entry.address() + ":" + entry.route().port() : "127.0.0.1:1";
     }
 
     /// A task that is to stop gets no new connections for a second before its signal, but requests would still reach it on open ones.
     /// HAProxy cannot limit a connection's age. So six pools take turns for half a second each, and lose their connections in between.
-    private static String pools(String name, String server, BackendProtocol protocol) {
+    private static List<String> pools(String server, BackendProtocol protocol) {
         var lines = new ArrayList<String>();
         boolean h2 = protocol == BackendProtocol.H2C;
         // On a shared HTTP/2 connection, one slow client would stall the others.
@@ -91,7 +110,7 @@ record ProxyConfig(
                         + server
                         + " pool-purge-delay 50ms"
                         + (h2 ? " proto h2" : ""));
-        return section("backend " + name, lines);
+        return lines;
     }
 
     private String frontend(boolean tls) {
@@ -103,9 +122,7 @@ record ProxyConfig(
                                 + "\""
                         : "80";
         var lines = new ArrayList<String>();
-        if (ipv6) {
-            lines.add("bind :::" + port + " v6only");
-        }
+        lines.addAll(List.of(".if defined(PROXY_IPV6)", "bind :::" + port + " v6only", ".endif"));
         lines.add("bind :" + port);
         lines.add("monitor-uri " + HEALTH);
         if (table.entries().stream()
@@ -137,6 +154,14 @@ record ProxyConfig(
                             + CHALLENGES
                             + "[A-Za-z0-9_-]+$ }");
         }
+        lines.addAll(
+                RouteAccess.frontendRules(
+                        table.entries().stream()
+                                .map(RouteTable.Entry::route)
+                                .filter(Route::isProtected)
+                                .map(ProxyConfig::hostTest)
+                                .distinct()
+                                .toList()));
         lines.addAll(routing(tls));
         return section("frontend " + scheme, lines);
     }
@@ -193,12 +218,11 @@ record ProxyConfig(
         table.entries().stream()
                 .filter(each -> each.route().redirect().isEmpty())
                 .map(each ->
-                        "server %s %s:%s check inter 3s fall 2 rise 1"
+                        "server %s %s check inter 3s fall 2 rise 1"
                                 .formatted(
                                         BackendChecks.serverName(
                                                 each.service(), each.route().port()),
-                                        each.address(),
-                                        each.route().port()))
+                                        server(each)))
                 .distinct()
                 .forEach(lines::add);
         return section("backend checks", lines);
@@ -215,15 +239,13 @@ record ProxyConfig(
 
     private List<String> rules(String name, Route route, boolean tls) {
         var lines = new ArrayList<String>();
-        String condition =
-                route.isWildcard()
-                        ? " if { var(txn.host),field(2,.,0) -m str "
-                                + route.host().substring(2)
-                                + " }"
-                        : " if { var(txn.host) -m str " + route.host() + " }";
+        String condition = " if { " + hostTest(route) + " }";
         if (!route.path().equals("/")) {
             lines.add("acl " + name + " path " + route.path());
             lines.add("acl " + name + " path_beg " + route.path() + "/");
+            if (route.isProtected()) {
+                lines.add(RouteAccess.pathRule(name, route));
+            }
             condition += " " + name;
         }
         if (route.https() && !tls && route.redirect().isEmpty()) {
@@ -240,16 +262,25 @@ record ProxyConfig(
         return lines;
     }
 
+    private static String hostTest(Route route) {
+        return route.isWildcard()
+                ? "var(txn.host),field(2,.,0) -m str " + route.host().substring(2)
+                : "var(txn.host) -m str " + route.host();
+    }
+
     private static String section(String title, List<String> lines) {
         return "\n" + title + "\n    " + String.join("\n    ", lines) + "\n";
     }
 
-    private static String base() {
-        try (InputStream in =
-                Objects.requireNonNull(ProxyConfig.class.getResourceAsStream("base.cfg"))) {
+    static String admission() {
+        return resource("admission.lua");
+    }
+
+    private static String resource(String name) {
+        try (InputStream in = Objects.requireNonNull(ProxyConfig.class.getResourceAsStream(name))) {
             return new String(in.readAllBytes(), StandardCharsets.UTF_8);
         } catch (IOException e) {
-            throw new BeltException.Bug("cannot read base.cfg", e);
+            throw new BeltException.Bug("cannot read " + name, e);
         }
     }
 }

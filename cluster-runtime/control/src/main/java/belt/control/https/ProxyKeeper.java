@@ -4,6 +4,7 @@ import belt.control.allocator.PortAllocator;
 import belt.control.ops.RouteChecks;
 import belt.control.ops.ServiceOps;
 import belt.core.BeltException;
+import belt.model.FileKind;
 import belt.model.FileReference;
 import belt.model.Placement;
 import belt.model.Service;
@@ -15,6 +16,7 @@ import belt.store.Store;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -69,18 +71,24 @@ final class ProxyKeeper implements Duty {
             LOG.info("closing the connections of {} replaced proxies", replaced.expired().size());
             services.deleteTasks(replaced.expired());
         }
+        Set<String> full =
+                store.read(view -> FullNetworks.find(view, table, nodes.size(), clock.instant()));
         if (!table.entries().isEmpty()) {
-            apply(spec(table, shown, nodes.placement()), proxy);
+            apply(spec(table, shown, nodes.placement(), full), proxy);
         } else if (proxy.isPresent()) {
             LOG.info("removing the proxy: no service has a route");
             services.remove(proxy.get().id());
         }
-        state.removeUnusedConfigs();
+        state.removeUnusedFiles();
         all.stream()
                 .filter(stored ->
                         !isKept(stored.value(), secured.keySet()) || state.isRetired(stored))
                 .forEach(stored -> state.removeUnused(HostCertificate.KIND, stored));
-        return nodes.handingOver() || replaced.draining()
+        return nodes.handingOver()
+                        || replaced.draining()
+                        || !full.isEmpty()
+                        || clock.instant().isBefore(changed.plus(FullNetworks.GRACE))
+                        || store.read(view -> !FullNetworks.waitingTasks(view).isEmpty())
                 ? Optional.of(clock.instant().plus(MIN_INTERVAL))
                 : Optional.empty();
     }
@@ -117,33 +125,40 @@ final class ProxyKeeper implements Duty {
     private ServiceSpec spec(
             RouteTable table,
             SortedMap<String, TypedResource<HostCertificate>> certificates,
-            Placement placement) {
+            Placement placement,
+            Set<String> fullNetworks) {
         var names = new TreeMap<String, String>();
         certificates.forEach((host, stored) -> names.put(host, stored.name()));
-        boolean ipv6 =
-                store.read(view ->
-                        view.ingress().filter(network -> network.spec().ipv6()).isPresent());
+        RouteAccess access = store.read(view -> RouteAccess.of(view, table));
         var config =
                 new ProxyConfig(
                         table,
                         names,
                         state.findAccount().map(account -> account.value().thumbprint()).orElse(""),
-                        ipv6,
+                        access,
+                        fullNetworks,
                         state.settings());
+        var secrets = new ArrayList<FileReference>();
+        certificates
+                .values()
+                .forEach(stored ->
+                        secrets.add(reference(stored.secretId(), stored.name(), stored.name())));
+        access.files()
+                .forEach((id, text) ->
+                        secrets.add(file(FileKind.SECRET, ProxyConfig.USERS + id + ".cfg", text)));
         return ProxySpec.of(
                 config,
-                certificates.values().stream()
-                        .map(stored -> reference(stored.secretId(), stored.name(), stored.name()))
-                        .toList(),
+                secrets,
                 List.of(
-                        configuration(ProxyConfig.FILE, config.text()),
-                        configuration(ProxyConfig.LIST, config.list())),
+                        file(FileKind.CONFIG, ProxyConfig.FILE, config.text()),
+                        file(FileKind.CONFIG, ProxyConfig.LIST, config.list()),
+                        file(FileKind.CONFIG, ProxyConfig.ADMISSION, ProxyConfig.admission())),
                 placement);
     }
 
-    private FileReference configuration(String target, String text) {
-        String name = HttpsState.name("proxy", target.substring(1), text);
-        return reference(state.ensureConfig(name, text), name, target);
+    private FileReference file(FileKind kind, String target, String text) {
+        String name = HttpsState.name("proxy", target.substring(1).replace('/', '-'), text);
+        return reference(state.ensureFile(kind, name, text), name, target);
     }
 
     private static FileReference reference(String id, String name, String target) {

@@ -24,7 +24,8 @@ import org.jspecify.annotations.Nullable;
 /// Chooses the nodes that run the proxy.
 ///
 /// @param handingOver whether a node is included only until the proxy runs on another one
-record ProxyPlacement(Placement placement, boolean handingOver) {
+/// @param size the number of nodes
+record ProxyPlacement(Placement placement, boolean handingOver, int size) {
     /// Each task takes an address on every routed network, and has all HTTPS keys.
     private static final int MAX_NODES = 16;
 
@@ -62,7 +63,8 @@ record ProxyPlacement(Placement placement, boolean handingOver) {
         }
         return new ProxyPlacement(
                 new Placement(constraints(view, ids), List.of(), 0, List.of()),
-                !chosen.isEmpty() && ids.size() > chosen.size());
+                !chosen.isEmpty() && ids.size() > chosen.size(),
+                ids.size());
     }
 
     private static List<Node> choose(View view, Set<NodeId> assigned) {

@@ -68,8 +68,15 @@ final class ProxySpec {
                 labels.computeIfAbsent(
                         ProxyLabels.SERVES + entry.service().value(),
                         _ -> entry.spec().settings().routingDigest()));
+        entries.stream()
+                .filter(entry -> !config.reaches(entry))
+                .forEach(entry ->
+                        labels.put(
+                                ProxyLabels.FULL_NETWORK + entry.service().value(),
+                                entry.network()));
         List<NetworkAttachmentConfig> networks =
                 entries.stream()
+                        .filter(config::reaches)
                         .map(RouteTable.Entry::network)
                         .distinct()
                         .sorted()

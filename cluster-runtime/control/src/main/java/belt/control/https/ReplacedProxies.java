@@ -1,5 +1,6 @@
 package belt.control.https;
 
+import belt.control.allocator.ProxyAddresses;
 import belt.model.Availability;
 import belt.model.NetworkAttachment;
 import belt.model.Node;
@@ -7,7 +8,6 @@ import belt.model.NodeId;
 import belt.model.NodeState;
 import belt.model.Task;
 import belt.model.TaskState;
-import belt.net.Cidr;
 import belt.store.View;
 import java.time.Duration;
 import java.time.Instant;
@@ -30,9 +30,6 @@ record ReplacedProxies(List<Long> expired, boolean draining) {
     private static final int MAX_PER_NODE = 16;
 
     private static final int MAX_PER_CLUSTER = 64;
-
-    /// Each one holds an address on every routed network. Together they get one in this many, so that new tasks still find one.
-    private static final int ADDRESS_SHARE = 4;
 
     static ReplacedProxies of(View view, Instant now) {
         List<Task> newestFirst =
@@ -74,12 +71,6 @@ record ReplacedProxies(List<Long> expired, boolean draining) {
     }
 
     private static long addressLimit(View view, String network) {
-        return view.network(network).stream()
-                .flatMap(each -> each.subnets().stream())
-                .map(subnet -> Cidr.parse(subnet.addresses()))
-                .filter(range -> !range.isIpv6())
-                .mapToLong(range -> range.size().longValue() / ADDRESS_SHARE)
-                .reduce(Long::sum)
-                .orElse(MAX_PER_CLUSTER);
+        return view.network(network).map(ProxyAddresses::share).orElse((long) MAX_PER_CLUSTER);
     }
 }

@@ -8,6 +8,7 @@ import belt.model.EndpointSpec;
 import belt.model.FileKind;
 import belt.model.Network;
 import belt.model.Node;
+import belt.model.NodeState;
 import belt.model.PortConfig;
 import belt.model.Protocol;
 import belt.model.Service;
@@ -15,6 +16,8 @@ import belt.model.ServiceId;
 import belt.model.ServiceSpec;
 import belt.model.StoredFile;
 import belt.model.dns.DnsSettings;
+import belt.model.route.PasswordFile;
+import belt.model.route.Protection;
 import belt.model.route.ProxyLabels;
 import belt.model.route.Route;
 import belt.model.route.Routing;
@@ -58,6 +61,9 @@ public final class RouteChecks {
             }
         }
         requireDns(view, id, spec);
+        routes.stream()
+                .filter(Route::isProtected)
+                .forEach(route -> requireProtection(view, spec, route.protection()));
         requireRoomForProxy(spec, spec);
         for (Service other : view.services()) {
             if (!other.id().equals(id)) {
@@ -152,6 +158,39 @@ public final class RouteChecks {
                             + certificate.names()
                             + ", not for "
                             + route.host());
+        }
+    }
+
+    private static void requireProtection(View view, ServiceSpec spec, Protection protection) {
+        for (Node node : view.managers()) {
+            if (!node.description().knowsProtectedRoutes()) {
+                throw SwarmTexts.managerTooOld("route", "protected routes", node);
+            }
+        }
+        // An older node relays IPv6 visitors from its own address, which a private range would
+        // admit.
+        for (Node node : view.nodes()) {
+            if (!protection.allow().isEmpty()
+                    && node.status().state() == NodeState.READY
+                    && !node.description().knowsProtectedRoutes()) {
+                throw wrong(
+                                spec,
+                                "allow needs a newer beltd on node "
+                                        + node.description().hostname())
+                        .withRemedy("belt upgrade");
+            }
+        }
+        if (!protection.basicAuth().isEmpty()) {
+            try {
+                PasswordFile.parse(text(view, FileKind.SECRET, protection.basicAuth()));
+            } catch (BeltException.InvalidInput | IllegalArgumentException e) {
+                throw wrong(
+                        spec,
+                        "cannot use the secret "
+                                + protection.basicAuth()
+                                + " for basic_auth: "
+                                + e.getMessage());
+            }
         }
     }
 

@@ -191,6 +191,12 @@ public final class Roles implements AutoCloseable {
                         .anyMatch(Routing::needsProxyOptions)) {
             return tooOld(node, "wildcard and h2c routes");
         }
+        if (!node.knowsProtectedRoutes()
+                && view.services().stream()
+                        .flatMap(each -> each.spec().routes().stream())
+                        .anyMatch(Route::isProtected)) {
+            return tooOld(node, "protected routes");
+        }
         if (cluster == null) {
             return Optional.empty();
         }

@@ -1,5 +1,6 @@
 package belt.control.scheduler;
 
+import belt.control.allocator.ProxyAddresses;
 import belt.control.slot.Replacements;
 import belt.control.slot.TaskMoves;
 import belt.control.volume.BindVolumes;
@@ -18,6 +19,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -42,6 +44,7 @@ final class SchedulerRound {
     private final Instant now;
     private final GroupPlaces places;
     private final List<SoftChange> reasons = new ArrayList<>();
+    private final Map<Need.Key, Long> addressRoom = new HashMap<>();
 
     SchedulerRound(SchedulerState state, TaskMoves moves, Replacements replacements, Instant now) {
         this.state = state;
@@ -99,7 +102,13 @@ final class SchedulerRound {
                                         .flatMap(spec ->
                                                 SpecNetworks.all(view, spec).stream()
                                                         .filter(each ->
-                                                                !view.hasFreeAddress(each.id()))
+                                                                !view.hasFreeAddress(each.id())
+                                                                        || ProxyAddresses.roomFor(
+                                                                                        view,
+                                                                                        need.key
+                                                                                                .service(),
+                                                                                        each)
+                                                                                == 0)
                                                         .findFirst()))
                         .map(network -> "network " + network.spec().name() + " has no free address")
                         .orElse(null)
@@ -336,7 +345,23 @@ final class SchedulerRound {
         return true;
     }
 
+    private long addressRoom(Need.Key key) {
+        return state.store()
+                .read(view ->
+                        view.spec(key.service(), key.specVersion()).stream()
+                                .flatMap(spec -> SpecNetworks.all(view, spec).stream())
+                                .mapToLong(network ->
+                                        ProxyAddresses.roomFor(view, key.service(), network))
+                                .reduce(Long.MAX_VALUE, Math::min));
+    }
+
     private void assign(Task task, Need need, int node) {
+        if (need.networked
+                && need.underWay >= addressRoom.computeIfAbsent(need.key, this::addressRoom)) {
+            state.unassignedTasks().remove(task);
+            state.retryLater(task.id(), now);
+            return;
+        }
         state.unassignedTasks().take(task);
         state.nodeUsage().place(task, need, node);
         state.assignments().add(task, state.table().node(node));

@@ -15,4 +15,7 @@ read -r _ memory_kib _ </proc/meminfo
 PROXY_BUFFERS=$((memory_kib / 4 / 72))
 PROXY_STREAMS=$((PROXY_BUFFERS < 2400 ? 24 : PROXY_BUFFERS > 10000 ? 100 : PROXY_BUFFERS / 100))
 export PROXY_ROOT PROXY_BUFFERS PROXY_STREAMS
-exec haproxy -db -f "$BELT_FILES/haproxy.cfg"
+[ ! -e /proc/net/if_inet6 ] || export PROXY_IPV6=1
+set -- -f "$BELT_FILES/haproxy.cfg"
+[ ! -d "$BELT_FILES/users" ] || set -- "$@" -f "$BELT_FILES/users"
+exec haproxy -db "$@"

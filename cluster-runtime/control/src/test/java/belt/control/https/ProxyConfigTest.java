@@ -4,15 +4,18 @@ import static belt.control.https.RoutedCluster.routed;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import belt.control.ops.RouteChecks;
 import belt.core.Deadline;
 import belt.core.testkit.Needs;
 import belt.model.FileKind;
+import belt.model.FileReference;
 import belt.model.health.BackendChecks;
 import belt.model.health.NodeWarning;
 import belt.model.route.BackendProtocol;
 import belt.model.route.ProbeRequest;
 import belt.model.route.ProxyLabels;
 import belt.model.state.ProxySettings;
+import belt.store.Action;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -47,7 +50,7 @@ class ProxyConfigTest {
                 bind 127.0.0.1:8002 proto h2
                 http-request return status 503 if { path /broken }
                 http-request return status 200 hdr set-cookie "%[req.fhdr(cookie)]" content-type text/plain string ok if { path /cookie }
-                http-request return status 200 content-type text/plain lf-string "%[req.fhdr(x-forwarded-for)] %[req.fhdr(x-forwarded-proto)] %[fc_http_major]"
+                http-request return status 200 content-type text/plain lf-string "%[req.fhdr(x-forwarded-for)] %[req.fhdr(x-forwarded-proto)] %[fc_http_major]%[req.fhdr(authorization)]"
             """;
 
     private final RoutedCluster world = new RoutedCluster();
@@ -105,8 +108,18 @@ class ProxyConfigTest {
                         .matcher(world.configuration() + APPLICATION)
                         .replaceAll(address ->
                                 " 127.0.0.1:" + port(Integer.parseInt(address.group(1)))));
+        Files.writeString(folder.resolve("admission.lua"), world.config(2));
+        Files.createDirectory(folder.resolve("users"));
+        for (FileReference secret : world.proxy().spec().container().secrets()) {
+            if (secret.target().startsWith(ProxyConfig.USERS)) {
+                Files.writeString(
+                        folder.resolve(secret.target().substring(1)),
+                        world.cluster.store.<String>read(
+                                view -> RouteChecks.text(view, FileKind.SECRET, secret.name())));
+            }
+        }
         var builder =
-                new ProcessBuilder(HAPROXY, "-db", "-f", "haproxy.cfg")
+                new ProcessBuilder(HAPROXY, "-db", "-f", "haproxy.cfg", "-f", "users")
                         .directory(folder.toFile())
                         .redirectErrorStream(true)
                         .redirectOutput(folder.resolve("log").toFile());
@@ -300,5 +313,59 @@ class ProxyConfigTest {
                 .matches(each -> each.port() == 8003 && !each.timedOut());
         String unchecked = response.replace("DOWN", "UP").replace("L4CON", "INI");
         assertThat(BackendChecks.failures(unchecked, failures)).isEqualTo(failures);
+    }
+
+    @Test
+    void protectsEverySpellingOfAPath() throws Exception {
+        world.file(
+                FileKind.SECRET,
+                "users",
+                "# staff\r\nada:$2y$05$abcdefghijklmnopqrstuupx2xBUC4954936wVIjyyPHmUBFu0wCW\r\nbob:$6$salt$EKAzVF.D6h/HjyB3m.bchRrU8x4BmDjdVW.Mar1CP.PWMfkTUFpdVl3Hqj8DLdTLt08675by/tnwtv3Cu7Q4m/\n");
+        route("admin", "host=plain.test path=/admin port=8001 https=false basic_auth=users");
+        start(ProxySettings.DEFAULT);
+        assertThat(world.configuration()).doesNotContain("$2y$");
+        for (String user : List.of("ada:open sesame", "bob:other")) {
+            assertThat(curl("-u", user, "http://plain.test/admin")).isEqualTo("127.0.0.1 http 1");
+        }
+        assertThat(curl("-i", "-uada:other", "http://plain.test/admin")).startsWith("HTTP/1.1 401");
+        Map.of(
+                        401,
+                        "/admin /admin/x /admin?a //admin /%61dmin /ADMIN /admin;a/x /;/admin /admin%2fx /\\admin http://plain.test/admin",
+                        400,
+                        "/x/../admin /./admin /x/%2e%2e/admin /x/..;/admin /admin%00 /%61dmin/%zz /admin#a",
+                        200,
+                        "/ /administrator /x/admin /a..b /%c3%a4 /?a=%zz/../")
+                .forEach((status, paths) ->
+                        assertThat(paths.split(" "))
+                                .allSatisfy(path ->
+                                        assertThat(
+                                                        send(
+                                                                80,
+                                                                "GET "
+                                                                        + path
+                                                                        + " HTTP/1.0\r\nHost: plain.test\r\n\r\n"))
+                                                .contains(" " + status + " ")));
+        assertThat(
+                        send(
+                                ProxyLabels.PROBE_PORT,
+                                new ProbeRequest("plain.test", "/admin", BackendProtocol.HTTP)
+                                        .text()))
+                .startsWith("HTTP/1.1 204");
+    }
+
+    @Test
+    void admitsOnlyAllowedAddressesAndNobodyWithoutTheSecret() throws Exception {
+        route("office", "host=office.test port=8001 https=false allow=127.0.0.4/31,2001:db8::/32");
+        String secret = world.file(FileKind.SECRET, "users", "ada:$5$a$" + "a".repeat(43));
+        route("lost", "host=plain.test path=/lost port=8001 https=false basic_auth=users");
+        world.cluster.propose(new Action.RemoveFile(secret)); // an older leader would allow this
+        start(new ProxySettings(List.of("127.0.0.2"), List.of(), false));
+        String request =
+                "GET / HTTP/1.0\r\nHost: office.test\r\nX-Forwarded-For: 2001:db8::1\r\n\r\n";
+        assertThat(send("127.0.0.5", 80, request)).contains(" 200 ");
+        assertThat(send("127.0.0.6", 80, request)).contains(" 403 ");
+        assertThat(send("127.0.0.2", 80, request)).contains(" 200 ");
+        assertThat(send("127.0.0.2", 80, request.replace("db8", "db9"))).contains(" 403 ");
+        assertThat(curl("-i", "http://plain.test/lost")).startsWith("HTTP/1.1 503");
     }
 }

@@ -23,6 +23,7 @@ import belt.store.Action;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -215,7 +216,7 @@ class ProxyKeeperTest {
         world.services.create(routed("web", "front", "route.1.host=a.test"));
         world.keepProxy();
         ServiceSpec wanted = world.proxy().spec();
-        String older = "install\nexec haproxy -db -f \"$BELT_FILES/haproxy.cfg\"\n";
+        String older = "install\nexec haproxy -db \"$@\"\n";
         world.services.update(
                 world.proxy().id(), world.proxy().meta().version(), withScript(wanted, older));
         long version = world.proxy().specVersion();
@@ -226,5 +227,83 @@ class ProxyKeeperTest {
                 world.proxy().id(), world.proxy().meta().version(), withScript(wanted, "true"));
         world.keepProxy();
         assertThat(world.proxy().spec().task().container()).isEqualTo(wanted.task().container());
+    }
+
+    @Test
+    void refusesProtectionThatItCouldNotEnforce() {
+        ServiceSpec spec =
+                routed("web", "front", "route.1.host=a.test", "route.1.basic_auth=users");
+        assertThatThrownBy(() -> world.services.create(spec))
+                .hasMessageContaining("no secret users");
+        world.file(FileKind.SECRET, "users", "ada:hunter2");
+        assertThatThrownBy(() -> world.services.create(spec))
+                .hasMessageContaining("line 1")
+                .hasMessageNotContaining("hunter2");
+        cluster.join(Specs.withNetworks(Specs.node("old")));
+        assertThatThrownBy(() ->
+                        world.services.create(
+                                routed(
+                                        "web",
+                                        "front",
+                                        "route.1.host=a.test",
+                                        "route.1.allow=10.0.0.0/8")))
+                .hasMessageContaining("node old");
+    }
+
+    private void keepProxyFor(int seconds) {
+        for (int i = 0; i < seconds; i += 2) {
+            world.keepProxy();
+            cluster.pass(Duration.ofSeconds(2));
+        }
+    }
+
+    /// Scales a routed service beyond its subnet, in a cluster with two proxies.
+    private ServiceId fill(String subnet) {
+        cluster.join(Specs.withHttps(Specs.node("edge")));
+        world.network("small", subnet);
+        ServiceId web = world.services.create(routed("web", "small", "route.1.host=a.test"));
+        world.keepProxy();
+        cluster.scale(web, 40);
+        keepProxyFor(4);
+        return web;
+    }
+
+    private void assertProxiesAreCurrent(int networks) {
+        assertThat(tasks())
+                .hasSize(2)
+                .allSatisfy(task -> {
+                    assertThat(task.specVersion()).isEqualTo(world.proxy().specVersion());
+                    assertThat(task.attachments()).hasSize(networks);
+                });
+    }
+
+    @Test
+    void aServiceCannotTakeTheAddressesOfTheNextProxies() {
+        ServiceId web = fill("192.168.7.0/27");
+        assertThat(cluster.running(web)).hasSize(23);
+        assertThat(cluster.tasks(web))
+                .anyMatch(task -> task.status().error().contains("no free address"));
+        world.services.create(routed("other", "front", "route.1.host=b.test"));
+        keepProxyFor(4);
+        assertProxiesAreCurrent(3);
+        assertThat(cluster.running(web)).hasSize(23);
+    }
+
+    @Test
+    void leavesAFullNetworkForAReplacementAndReturns() {
+        fill("192.168.7.0/29");
+        world.services.create(routed("other", "front", "route.1.host=b.test"));
+        keepProxyFor(40);
+        assertProxiesAreCurrent(3);
+
+        world.network("tiny", "192.168.8.0/29");
+        world.services.create(routed("third", "tiny", "route.1.host=c.test"));
+        keepProxyFor(40);
+        long version = world.proxy().specVersion();
+        keepProxyFor(60);
+        assertThat(world.proxy().specVersion())
+                .as("two small networks do not take turns")
+                .isEqualTo(version);
+        assertProxiesAreCurrent(4);
     }
 }

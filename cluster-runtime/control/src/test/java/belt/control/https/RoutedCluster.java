@@ -64,22 +64,28 @@ public final class RoutedCluster {
                         0));
         joinManager(Specs.withHttps(Specs.node("manager1")));
         for (String name : List.of("front", "back")) {
-            networks.create(
-                    new NetworkSpec(
-                            name,
-                            Map.of(),
-                            NetworkSpec.OVERLAY,
-                            Map.of(),
-                            false,
-                            false,
-                            false,
-                            false,
-                            "",
-                            Map.of(),
-                            List.of(),
-                            ""));
+            network(name);
         }
         cluster.lead();
+    }
+
+    void network(String name, String... subnets) {
+        networks.create(
+                new NetworkSpec(
+                        name,
+                        Map.of(),
+                        NetworkSpec.OVERLAY,
+                        Map.of(),
+                        false,
+                        false,
+                        false,
+                        false,
+                        "",
+                        Map.of(),
+                        Stream.of(subnets)
+                                .map(each -> new NetworkSpec.Range(each, "", "", Map.of()))
+                                .toList(),
+                        ""));
     }
 
     void joinManager(Node node) {

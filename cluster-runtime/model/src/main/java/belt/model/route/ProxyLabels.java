@@ -23,6 +23,9 @@ public final class ProxyLabels {
     /// On the service, followed by the id of a routed service: {@link RouteLabels#digest} of what is configured.
     public static final String SERVES = PART + ".serves.";
 
+    /// On the service, followed by the id of a routed service: the id of its network, which has too few addresses for the proxy.
+    public static final String FULL_NETWORK = PART + ".full-network.";
+
     /// On its tasks: a stopping task ignores its grace period, and runs until it exits or the leader deletes it.
     public static final String LINGERS = PART + ".lingers";
 

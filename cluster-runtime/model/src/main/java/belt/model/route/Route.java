@@ -28,7 +28,8 @@ public record Route(
         boolean https,
         String certificate,
         String key,
-        BackendProtocol protocol) {
+        BackendProtocol protocol,
+        Protection protection) {
     public static final String PREFIX = "belt.route.";
     public static final int DEFAULT_PORT = 80;
 
@@ -43,7 +44,7 @@ public record Route(
     private static final Pattern LABEL =
             Pattern.compile(
                     Pattern.quote(PREFIX)
-                            + "([A-Za-z0-9_-]+)\\.(host|path|port|redirect|https|certificate|key|protocol)");
+                            + "([A-Za-z0-9_-]+)\\.(host|path|port|redirect|https|certificate|key|protocol|basic_auth|allow)");
 
     /// @throws IllegalArgumentException if a component is wrong, or they contradict each other
     public Route {
@@ -64,6 +65,10 @@ public record Route(
     /// As {@link #host(String)}, but also accepts a wildcard such as `*.example.com`.
     public static String hostPattern(String text) {
         return text.startsWith("*.") ? "*." + host(text.substring(2)) : host(text);
+    }
+
+    public boolean isProtected() {
+        return !protection.equals(Protection.NONE);
     }
 
     public boolean isWildcard() {
@@ -141,7 +146,7 @@ public record Route(
                                     + RouteLabels.shown(label)
                                     + " is unknown: expected "
                                     + PREFIX
-                                    + "NAME.host, path, port, redirect, https, certificate, key or protocol");
+                                    + "NAME.host, path, port, redirect, https, certificate, key, protocol, basic_auth or allow");
                 }
                 names.add(parts.group(1));
             }
@@ -171,7 +176,12 @@ public record Route(
                 RouteLabels.read(labels, prefix + "https", "true", Route::flag),
                 labels.getOrDefault(prefix + "certificate", ""),
                 labels.getOrDefault(prefix + "key", ""),
-                RouteLabels.read(labels, prefix + "protocol", "http", BackendProtocol::parse));
+                RouteLabels.read(labels, prefix + "protocol", "http", BackendProtocol::parse),
+                new Protection(
+                        RouteLabels.find(labels, prefix + "basic_auth", Protection::secretName)
+                                .orElse(""),
+                        RouteLabels.find(labels, prefix + "allow", Protection::ranges)
+                                .orElse(List.of())));
     }
 
     /// What no two routes share: `shop.example.com/api`.

@@ -2,6 +2,7 @@ package belt.model.route;
 
 import belt.core.Sha256;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 
@@ -14,7 +15,9 @@ public final class RouteLabels {
     /// Whether a label's value is the name of a secret.
     public static boolean namesSecret(String label) {
         return label.startsWith(Route.PREFIX)
-                && (label.endsWith(".certificate") || label.endsWith(".key"));
+                && (label.endsWith(".certificate")
+                        || label.endsWith(".key")
+                        || label.endsWith(".basic_auth"));
     }
 
     /// Whether a label's value is the name of a config.
@@ -29,6 +32,13 @@ public final class RouteLabels {
                 .removeIf(
                         label -> !label.startsWith(Route.PREFIX) && !label.startsWith(Acme.PREFIX));
         return Sha256.ofText(own.toString()).substring(0, 12);
+    }
+
+    static <T> Optional<T> find(
+            Map<String, String> labels, String label, Function<String, T> reader) {
+        return labels.containsKey(label)
+                ? Optional.of(read(labels, label, "", reader))
+                : Optional.empty();
     }
 
     static <T> T read(

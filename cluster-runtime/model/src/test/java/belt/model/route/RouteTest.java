@@ -25,8 +25,26 @@ class RouteTest {
                                         "x",
                                         "y")))
                 .containsExactly(
-                        new Route("shop.test", "/", 80, "", true, "", "", BackendProtocol.HTTP),
-                        new Route("shop.test", "/api", 80, "", true, "", "", BackendProtocol.HTTP));
+                        new Route(
+                                "shop.test",
+                                "/",
+                                80,
+                                "",
+                                true,
+                                "",
+                                "",
+                                BackendProtocol.HTTP,
+                                Protection.NONE),
+                        new Route(
+                                "shop.test",
+                                "/api",
+                                80,
+                                "",
+                                true,
+                                "",
+                                "",
+                                BackendProtocol.HTTP,
+                                Protection.NONE));
     }
 
     @ParameterizedTest

@@ -56,7 +56,7 @@ record ExtensionLabels(Namespace names, String service, JsonObject extension) {
                             service,
                             "its routes need a file that is not defined under " + section)
                     .withDetail(
-                            "set certificate and key to secret names, and root to a config name");
+                            "set certificate, key and basic_auth to secret names, and root to a config name");
         }
         return names.name(section, key);
     }

@@ -1,12 +1,15 @@
 package belt.operations.applications.compose;
 
 import belt.core.yaml.YamlNode;
+import belt.core.yaml.YamlProblem;
 import belt.model.route.Acme;
 import belt.model.route.BackendProtocol;
+import belt.model.route.Protection;
 import belt.model.route.Route;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /// The keys `routes` and `acme` below a service's `x-belt`.
 final class RouteKeys {
@@ -25,6 +28,10 @@ final class RouteKeys {
                             part -> part.read(text -> (long) Route.port(text)),
                             "redirect",
                             HOST,
+                            "basic_auth",
+                            part -> part.read(Protection::secretName),
+                            "allow",
+                            RouteKeys::ranges,
                             "https",
                             Shape.FLAG,
                             "certificate",
@@ -52,7 +59,21 @@ final class RouteKeys {
         }
         Object route = LONG_FORM.read(part);
         part.require(part.entries(List.of()), "host");
+        for (String key : List.of("basic_auth", "allow")) {
+            YamlNode value = part.entries(List.of()).get(key);
+            if (value != null
+                    && (value.isNull() || (value.isList() && value.elements().isEmpty()))) {
+                throw value.bad(YamlProblem.BAD_VALUE, key + " is empty")
+                        .withDetail("remove the key to make the route public");
+            }
+        }
         return route;
+    }
+
+    private static String ranges(YamlNode part) {
+        return part.elements().stream()
+                .flatMap(each -> each.read(Protection::ranges).stream())
+                .collect(Collectors.joining(","));
     }
 
     /// `HOST[/PATH]`

@@ -173,6 +173,16 @@ public final class RouteStates {
                     route.place() + " is waiting for the leader to configure the proxy",
                     leadersLog());
         }
+        String full = proxy.get().labels().get(ProxyLabels.FULL_NETWORK + service.id());
+        if (full != null && route.redirect().isEmpty()) {
+            return new RouteState(
+                    service.name(),
+                    route,
+                    Stage.FAILING,
+                    route.place()
+                            + " is not served: its network has too few free addresses for the proxy",
+                    "belt network inspect " + full);
+        }
         List<FileReference> wanted = proxy.get().spec().container().configs();
         Predicate<TaskSummary> current = task -> task.spec().container().configs().equals(wanted);
         List<TaskSummary> serving =

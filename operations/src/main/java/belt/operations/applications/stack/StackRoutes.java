@@ -9,6 +9,7 @@ import belt.model.EndpointMode;
 import belt.model.FileKind;
 import belt.model.FileSpec;
 import belt.model.ServiceSpec;
+import belt.model.route.PasswordFile;
 import belt.model.route.ProxyLabels;
 import belt.model.route.Route;
 import belt.pki.ServerCertificate;
@@ -48,7 +49,10 @@ final class StackRoutes {
                             problem.or(() ->
                                     spec.routes().stream()
                                             .flatMap(route ->
-                                                    findBadCertificate(wanted, route).stream())
+                                                    findBadCertificate(wanted, route)
+                                                            .or(() ->
+                                                                    findBadPasswords(wanted, route))
+                                                            .stream())
                                             .findFirst());
                     if (problem.isPresent()) {
                         throw wanted.cannotRun(ObjectName.service(name), problem.get());
@@ -83,6 +87,20 @@ final class StackRoutes {
                                     + certificate.names());
         } catch (BeltException.InvalidInput e) {
             return Optional.of("secret " + route.certificate() + ": " + e.getMessage());
+        }
+    }
+
+    private static Optional<String> findBadPasswords(StackSpec wanted, Route route) {
+        String name = route.protection().basicAuth();
+        try {
+            wanted.findFile(FileKind.SECRET, name)
+                    .ifPresent(secret ->
+                            PasswordFile.parse(
+                                    new String(
+                                            secret.content().toArray(), StandardCharsets.UTF_8)));
+            return Optional.empty();
+        } catch (IllegalArgumentException e) {
+            return Optional.of("secret " + name + ": " + e.getMessage());
         }
     }
 
