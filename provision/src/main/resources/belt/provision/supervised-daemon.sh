@@ -6,3 +6,5 @@
 p=0
 read -r p b <"$run_dir/$name.child"
 log=$(wc -c <"$log_dir/$name.log")
+# A daemon that exits at once is never seen running, but the supervisor logs each exit.
+[ "$p" != 0 ] || [ ! -e "$run_dir/$name.last" ] || p=exited-$log

@@ -1,6 +1,8 @@
 package belt.provision.step;
 
 import java.time.Duration;
+import java.util.HashSet;
+import java.util.Set;
 import java.util.function.LongSupplier;
 
 /// Decides how long to wait for a daemon: until the timeout, unless it is seen to fail. On a busy host a start takes
@@ -15,6 +17,7 @@ final class StartupWatchdog {
     private final long began;
     private long since;
     private int restarts;
+    private final Set<String> exits = new HashSet<>();
     private String process = "";
     private String work = "";
 
@@ -34,6 +37,10 @@ final class StartupWatchdog {
         int end = signs.indexOf('\n');
         String shown = end < 0 ? signs : signs.substring(0, end);
         String now = end < 0 ? "" : signs.substring(end);
+        if (shown.startsWith("exited-")) {
+            exits.add(shown);
+            return;
+        }
         if (shown.isEmpty() || shown.equals("0")) {
             return; // it has no process before it is started
         }
@@ -72,7 +79,7 @@ final class StartupWatchdog {
     }
 
     private boolean crashes() {
-        return restarts >= RESTARTS && passed(began, standstill);
+        return Math.max(restarts, exits.size()) >= RESTARTS && passed(began, standstill);
     }
 
     private boolean passed(long from, Duration time) {

@@ -48,6 +48,19 @@ class StartupWatchdogTest {
     }
 
     @Test
+    void givesUpOnADaemonThatIsNeverSeenRunning() {
+        startupWatchdog = watchdog(false);
+        for (int look = 0; look < 5; look++) {
+            after(30, "exited-1\n");
+        }
+        assertThat(startupWatchdog.over()).isFalse();
+        after(30, "exited-2\n");
+        after(30, "exited-3\n");
+        assertThat(startupWatchdog.over()).isTrue();
+        assertThat(startupWatchdog.why()).isEqualTo("its daemon keeps exiting");
+    }
+
+    @Test
     void doesNotWaitForEver() {
         for (int second = 0; second < 1800; second += 10) {
             assertThat(startupWatchdog.over()).isFalse();
