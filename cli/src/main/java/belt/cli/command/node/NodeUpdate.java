@@ -19,6 +19,7 @@ import belt.operations.access.api.Apis;
 import belt.operations.access.api.SpecDiff;
 import belt.operations.applications.relocation.Forecast;
 import belt.operations.machines.MachinesWiring;
+import belt.operations.membership.MembershipWiring;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.plan.PlannedChange;
 import belt.provider.Machine;
@@ -89,6 +90,13 @@ final class NodeUpdate implements Command {
                                         node.hostname(),
                                         SpecDiff.lines(node.spec(), changed(call, node.spec()))))
                 .run(() -> {
+                    if (call.find(role).isEmpty() && nodes.size() > 1) {
+                        new MembershipWiring(ClusterContext.of(call.invocation(), call.cluster()))
+                                .nodeChanges()
+                                .changeAll(nodes, live -> changed(call, live));
+                        nodes.forEach(node -> report(call, node));
+                        return;
+                    }
                     for (NodeSummary node : nodes) {
                         var rules =
                                 new MachinesWiring(
@@ -108,12 +116,13 @@ final class NodeUpdate implements Command {
                                     machines,
                                     () -> Quorum.awaitDemotion(call, manager.client(), node));
                         }
-                        call.out()
-                                .result(
-                                        Result.of("node", node.hostname(), "updated"),
-                                        node.hostname());
+                        report(call, node);
                     }
                 });
+    }
+
+    private static void report(Call call, NodeSummary node) {
+        call.out().result(Result.of("node", node.hostname(), "updated"), node.hostname());
     }
 
     private NodeSpec changed(Call call, NodeSpec spec) {

@@ -6,12 +6,14 @@ import belt.client.NodeQuery;
 import belt.client.SessionClient;
 import belt.client.SessionClient.Answer;
 import belt.client.SessionClient.Question;
+import belt.client.link.Patience;
 import belt.core.BeltException;
 import belt.core.Fanout;
 import belt.core.Outcome;
 import belt.operations.workspace.cluster.OutcomeSummary;
 import belt.operations.workspace.invocation.Reporter;
 import belt.provider.Machine;
+import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -97,11 +99,24 @@ public final class NodeQueries {
         }
     }
 
+    /// If many machines time out, they or this computer are slow rather than broken, and they get the usual time.
     private void pingOthers() throws InterruptedException {
+        ping(client -> client.ping(apis.promptPatience()));
+        long late =
+                silent.values().stream()
+                        .filter(each -> each.getCause() instanceof SocketTimeoutException)
+                        .count();
+        if (late > Math.max(2, machines.size() / 4)) {
+            silent.clear();
+            ping(client -> client.ping(Patience.of(ApiWaits.CONNECT, ApiWaits.STANDSTILL)));
+        }
+    }
+
+    private void ping(Function<ClusterClient, ClusterClient.Standing> request)
+            throws InterruptedException {
         for (Outcome<String> outcome :
                 askDirectly(
-                        relayed.keySet(),
-                        machine -> apis.of(machine).ping(apis.promptPatience()).version())) {
+                        versions.keySet(), machine -> request.apply(apis.of(machine)).version())) {
             switch (outcome) {
                 case Outcome.Done<String>(var name, var version) -> versions.put(name, version);
                 case Outcome.Failed<String>(var name, var problem) -> silent.put(name, problem);

@@ -161,9 +161,7 @@ public final class Evacuation {
     /// As {@link #begin}, and the nodes stay drained.
     public void drain(List<NodeSummary> nodes) throws InterruptedException {
         begin(nodes);
-        for (NodeSummary node : nodes) {
-            apis.manager().client().nodes().change(node.id(), Evacuation::unmarked);
-        }
+        nodeChanges.changeAll(nodes, Evacuation::unmarked);
     }
 
     /// Demotes a node if need be, moves its tasks away, and takes it out of the cluster. The operator has been told of tasks
