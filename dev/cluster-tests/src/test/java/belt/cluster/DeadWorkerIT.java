@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,10 +29,14 @@ class DeadWorkerIT {
         void run() throws Exception;
     }
 
-    @Test
-    void everyCommandWorksOnTheOtherNodesAndNoRequestIsLost() throws Exception {
+    @BeforeEach
+    void prepare() {
         Needs.assumeMet();
         operator = new Operator(Operator.CLONE, folder);
+    }
+
+    @Test
+    void everyCommandWorksOnTheOtherNodesAndNoRequestIsLost() throws Exception {
         HostState before = HostState.now();
         try {
             create();
