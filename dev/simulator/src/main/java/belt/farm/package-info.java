@@ -1,4 +1,4 @@
-/// Machines that belt can log in to by the thousand, for `dev/bench/farm`. A tool for developers, not shipped.
+/// Machines that belt can log in to by the thousand, for `dev/bench/farm` and `dev/bench/fleet`. A tool for developers, not shipped.
 @NullMarked
 package belt.farm;
 

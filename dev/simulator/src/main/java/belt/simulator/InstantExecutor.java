@@ -13,10 +13,10 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /// Runs nothing and reports every task as running at once.
-final class InstantExecutor implements Executor {
+public final class InstantExecutor implements Executor {
     private final Consumer<TaskWork> onStart;
 
-    InstantExecutor(Consumer<TaskWork> onStart) {
+    public InstantExecutor(Consumer<TaskWork> onStart) {
         this.onStart = onStart;
     }
 

@@ -9,8 +9,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 
-/// What belt finds on machines that it has prepared, for `dev/bench/farm`: managers are real, workers are simulated
-/// nodes with just enough of an API to be joined.
+/// Real managers with an API over TLS, and simulated nodes that join them with tickets.
 public final class PreparedNodes {
     private final Path folder;
     private final Path beltd;
@@ -34,15 +33,6 @@ public final class PreparedNodes {
         Path own = folder.resolve(name);
         tls.write(own.resolve("tls"));
         managers.add(ManagerProcess.start(name, address, own, address + ":" + port, beltd, ""));
-    }
-
-    /// Lets a node listen.
-    public void startWorker(String name, String address, NodeTls tls) throws IOException {
-        NodeApi.listen(
-                address,
-                port,
-                tls,
-                (remotes, token) -> nodes.join(name, address, remotes.getFirst(), token).value());
     }
 
     /// Lets a worker join the first manager, as its first boot would.

@@ -7,6 +7,8 @@ import belt.provider.digitalocean.testkit.FakeDigitalOcean;
 import belt.provider.digitalocean.testkit.Faults;
 import belt.provider.hetzner.testkit.FakeHetzner;
 import belt.provider.testkit.CloudGuest;
+import com.google.gson.Gson;
+import com.sun.net.httpserver.HttpExchange;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -40,22 +42,35 @@ public final class CloudBed {
     private final NetworkBed network;
     private final List<Datacentre> clouds;
     private final Map<String, String> environment;
+    private final @Nullable SimulatedDroplets simulated;
     private @Nullable OwnServer server;
 
-    private CloudBed(NetworkBed network, Datacentre.Ground ground) throws InterruptedException {
+    private CloudBed(Path clone, NetworkBed network, Datacentre.Ground ground)
+            throws IOException, InterruptedException {
         this.ground = ground;
         this.network = network;
         Services services = network.services();
         services.servePackages(ground.image().packages());
         ec2.route(addresses(Wiring.INSTANCES));
         ec2.faults().delay(CHANGE);
-        ocean.route(addresses(Wiring.DROPLETS));
-        ocean.faults().delays(new Faults.Delays(CHANGE, CHANGE, CHANGE, CHANGE, CHANGE));
+        boolean simulating = ground.conditions().contains(Condition.SIMULATED_DROPLETS);
+        simulated =
+                simulating ? new SimulatedDroplets(clone, ground.internet(), ocean::guests) : null;
+        Supplier<String> real = addresses(Wiring.DROPLETS);
+        Supplier<String> farm = simulating ? addresses(SimulatedDroplets.ADDRESSES) : real;
+        ocean.routeByName(name -> (SimulatedDroplets.isSimulated(name) ? farm : real).get());
+        services.serve("/digitalocean", this::describeOcean);
+        if (!ground.conditions().contains(Condition.SLOW_CLOUD)) {
+            ocean.faults().delays(new Faults.Delays(CHANGE, CHANGE, CHANGE, CHANGE, CHANGE));
+        }
         hetzner.route(addresses(Wiring.SERVERS), CHANGE);
         clouds =
                 List.of(
                         Datacentre.open(ground, Wiring.EC2, ec2::guests),
-                        Datacentre.open(ground, Wiring.DIGITALOCEAN, ocean::guests),
+                        Datacentre.open(
+                                ground,
+                                Wiring.DIGITALOCEAN,
+                                simulated == null ? ocean::guests : simulated::others),
                         Datacentre.open(ground, Wiring.HETZNER, hetzner::guests));
         environment = new TreeMap<>(network.environment());
         environment.putAll(
@@ -86,9 +101,26 @@ public final class CloudBed {
         Image image = Image.of(clone, conditions);
         NetworkBed network = NetworkBed.start(folder, wanted);
         return new CloudBed(
+                clone,
                 network,
                 new Datacentre.Ground(
                         network.internet(), image, folder, new AtomicInteger(), conditions));
+    }
+
+    private void describeOcean(HttpExchange exchange) throws IOException {
+        int calls = ocean.calls().values().stream().mapToInt(each -> each).sum();
+        Replies.text(
+                exchange,
+                200,
+                new Gson()
+                        .toJson(
+                                Map.of(
+                                        "calls",
+                                        calls,
+                                        "refused",
+                                        ocean.refused(),
+                                        "droplets",
+                                        ocean.paid().size())));
     }
 
     /// No address is given out twice.
@@ -181,6 +213,9 @@ public final class CloudBed {
 
     /// Removes all of it.
     public void close() throws InterruptedException {
+        if (simulated != null) {
+            simulated.close();
+        }
         ec2.close();
         ocean.close();
         hetzner.close();

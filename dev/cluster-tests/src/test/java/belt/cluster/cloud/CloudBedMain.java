@@ -30,20 +30,24 @@ public final class CloudBedMain {
                         ? runWithClouds(
                                 command,
                                 CloudBed.start(Path.of(args[0]), folder, conditions),
-                                args[2])
+                                args[2],
+                                !List.of(conditions).contains(Condition.SIMULATED_DROPLETS))
                         : runWithoutClouds(command, NetworkBed.start(folder, conditions)));
     }
 
-    private static int runWithClouds(ProcessBuilder command, CloudBed bed, String seed)
+    private static int runWithClouds(
+            ProcessBuilder command, CloudBed bed, String seed, boolean withServer)
             throws IOException, InterruptedException {
         try {
             if (!seed.isEmpty()) {
                 bed.misbehave(Long.parseLong(seed));
             }
             command.environment().putAll(bed.environment());
-            command.environment().put("SERVER_KEY", bed.ownServer().key().toString());
-            command.environment().put("SERVER_ADDRESS", OwnServer.SSH);
-            command.environment().put("SERVER_USER", OwnServer.USER);
+            if (withServer) {
+                command.environment().put("SERVER_KEY", bed.ownServer().key().toString());
+                command.environment().put("SERVER_ADDRESS", OwnServer.SSH);
+                command.environment().put("SERVER_USER", OwnServer.USER);
+            }
             return run(command, bed.network());
         } finally {
             bed.close();

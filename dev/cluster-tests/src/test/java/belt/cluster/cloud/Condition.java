@@ -15,5 +15,11 @@ public enum Condition {
     /// Packets between public addresses are delayed, and some are lost; see {@link LongDistanceLink}.
     DISTANCE,
     /// The laptop's router blocks ports 80 and 443, so web servers and registries are reachable only through an HTTP proxy.
-    PROXY
+    PROXY,
+
+    /// Droplets whose names start with `sim` are simulated; see {@link SimulatedDroplets}.
+    SIMULATED_DROPLETS,
+
+    /// DigitalOcean takes as long to create and change droplets as the real service.
+    SLOW_CLOUD
 }

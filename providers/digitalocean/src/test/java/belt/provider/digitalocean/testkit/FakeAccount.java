@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /// One account's resources. Guarded by the server's lock.
@@ -46,7 +46,7 @@ final class FakeAccount {
     int vpcPrefix = 20;
 
     /// Public addresses that real machines can have.
-    @Nullable Supplier<String> routed;
+    @Nullable UnaryOperator<String> routed;
 
     private long nextDroplet = FIRST_DROPLET;
     private long nextAction = FIRST_ACTION;
@@ -63,9 +63,10 @@ final class FakeAccount {
     void add(FakeDroplet droplet) {
         droplets.put(droplet.id, droplet);
         if (routed != null) { // the first two of a VPC are the vendor's
+            int host = droplets.size() + 1;
             droplet.privateAddress =
-                    Guests.vpc(droplet.region).replace("0/20", "" + (droplets.size() + 1));
-            droplet.publicAddress = routed.get();
+                    Guests.vpc(droplet.region).replace("0.0/20", (host >> 8) + "." + (host & 255));
+            droplet.publicAddress = routed.apply(droplet.name);
         }
     }
 

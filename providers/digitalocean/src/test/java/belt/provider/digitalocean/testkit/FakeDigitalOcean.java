@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
@@ -101,7 +102,12 @@ public final class FakeDigitalOcean implements VendorAccount, AutoCloseable {
     }
 
     /// Gives later droplets addresses that real machines can have: a private one in their VPC, and these.
-    public synchronized void route(Supplier<String> publicAddresses) {
+    public void route(Supplier<String> publicAddresses) {
+        routeByName(_ -> publicAddresses.get());
+    }
+
+    /// The same, with public addresses that depend on the droplet's name.
+    public synchronized void routeByName(UnaryOperator<String> publicAddresses) {
         account.routed = publicAddresses;
     }
 

@@ -1,0 +1,173 @@
+"""The life of one cluster. Runs inside dev/clouds --simulate, in the cluster's directory: life.py WORKERS|quick"""
+import dataclasses
+import json
+import math
+import pathlib
+import re
+import sys
+import time
+
+import bed
+import bundles
+import catalog
+
+PARTLY_FAILED = 9
+NEXT_VERSION, BROKEN_VERSION = "9.0.0", "9.0.1"
+UP = "up --accept-risk cost"
+
+CLUSTER = """cluster: site
+provider: digitalocean
+machines:
+  - {{name: "manager[1:{managers}]", role: manager, availability: drain, size: s-4vcpu-8gb}}
+  - {{name: "sim[1:{workers}]", size: s-1vcpu-1gb}}
+"""
+STACK = """services:
+  web:
+    image: nginx:1
+    environment: {{RELEASE: "{release}"}}
+    deploy:
+      mode: global
+      update_config: {{parallelism: {parallelism}, monitor: 1s}}
+"""
+
+
+class Life:
+    def __init__(self, managers: int, workers: int) -> None:
+        self.managers, self.workers = managers, workers
+        self.broken: list[int] = []
+        self.release = 0
+        self.results: dict[str, bed.Measurement] = {}
+        self.failures: list[str] = []
+
+    def step(self, line: str, *codes: int, name: str = "") -> bed.Measurement:
+        """A failure is recorded, so that one run finds all of them."""
+        name = name or line
+        log = pathlib.Path(re.sub(r"\W+", "-", name) + ".log")
+        result = self.results[name] = bed.measure(line, log)
+        print(result, name, flush=True)
+        if result.code not in codes:
+            self.require(False, f"'{name}' exited with {result.code}")
+            print(log.read_text(errors="replace")[-1500:], flush=True)
+        self.save()
+        return result
+
+    def require(self, condition: bool, failure: str) -> None:
+        if not condition:
+            self.failures.append(failure)
+            print("FAILED:", failure, flush=True)
+
+    def save(self) -> None:
+        results = {name: dataclasses.asdict(each) for name, each in self.results.items()}
+        pathlib.Path("results.json").write_text(json.dumps({"results": results, "failures": self.failures}))
+
+    def healthy(self) -> int:
+        return self.workers - sum(number <= self.workers for number in self.broken)
+
+    def up(self, name: str) -> bed.Measurement:
+        text = CLUSTER.format(managers=self.managers, workers=self.workers)
+        pathlib.Path("belt.yaml").write_text(text + ("stack: compose.yaml\n" if self.release else ""))
+        return self.step(UP, 0 if self.healthy() == self.workers else PARTLY_FAILED, name=name)
+
+    def require_ready(self, after: str) -> None:
+        states = bed.node_states()
+        self.require(states["Ready"] == self.managers + self.healthy() and states.total() == self.managers + self.workers,
+                     f"the nodes after {after} are {dict(states)}")
+
+    def change_stack(self) -> None:
+        self.release += 1
+        pathlib.Path("compose.yaml").write_text(STACK.format(release=self.release, parallelism=math.ceil(self.workers / 10)))
+
+    def deploy(self, name: str) -> bed.Measurement:
+        self.change_stack()
+        result = self.up(name)
+        replicas = bed.run("belt", "service", "ls", "--format", "{{.Replicas}}").strip()
+        self.require(replicas == f"{self.healthy()}/{self.healthy()}", f"the service has {replicas} tasks after the {name}")
+        return result
+
+    def create(self) -> None:
+        bed.start_counting()
+        bed.run("registry", "hub", "push", "nginx:1")
+        print(bed.Measurement.HEADER)
+        self.up("up from nothing")
+        self.require_ready("up")
+
+    def break_workers(self) -> None:
+        dead, hanging = range(10, self.workers, 100), range(15, self.workers, 100)
+        self.broken = [*dead, *hanging]
+        bed.break_workers([f"sim{each}" for each in dead], [f"sim{each}" for each in hanging])
+        deadline = time.monotonic() + 180
+        while bed.node_states()["Down"] < len(self.broken) and time.monotonic() < deadline:
+            time.sleep(2)
+        self.require_ready("the failures")
+
+    def everyday_commands(self) -> list[bed.Measurement]:
+        return [self.deploy("deployment"), self.up("unchanged up"), self.step("doctor", 1)]
+
+    def other_commands(self) -> None:
+        self.change_stack()
+        self.step("stack deploy -c compose.yaml site", 0, name="stack deploy")
+        for line, codes in catalog.measured():
+            self.step(line, *codes)
+
+    def upgrade(self) -> None:
+        self.step(f"manager upgrade --version {NEXT_VERSION}", 0, name="manager upgrade")
+        self.step(f"upgrade --version {NEXT_VERSION}", PARTLY_FAILED, name="upgrade")
+        versions = bed.farm()["versions"]
+        self.require(versions == {NEXT_VERSION: self.healthy()}, f"the workers run {versions} after the upgrade")
+        self.require_ready("the upgrade")
+
+    def upgrade_to_broken_daemon(self) -> None:
+        bundles.create_broken(BROKEN_VERSION)
+        before = bed.farm()["versions"]
+        self.step(f"upgrade --version {BROKEN_VERSION} sim*", 1, PARTLY_FAILED, name="upgrade to a broken daemon")
+        after = bed.farm()
+        print(f"{after['failedStarts']} of {self.workers} workers received the broken daemon")
+        self.require(1 <= after["failedStarts"] <= max(1, self.workers // 100), "the broken daemon reached no worker, or more than 1%")
+        self.require(after["versions"] == before, f"the workers run {after['versions']} after the failed upgrade")
+
+    def halve(self) -> None:
+        self.workers //= 2
+        self.up("halving")
+        self.require_ready("halving")
+        self.require(bed.cloud()["droplets"] == self.managers + self.workers, "halving left machines")
+
+    def remove(self) -> None:
+        self.step("down --accept-risk data-loss", 0, name="down")
+        self.require(bed.cloud()["droplets"] == 0, "down left machines")
+
+
+def whole(life: Life) -> None:
+    bed.run("sh", str(catalog.HERE / "slow-link.sh"))
+    life.create()
+    life.deploy("first deployment")
+    life.deploy("deployment without broken nodes")
+    life.break_workers()
+    life.everyday_commands()
+    life.other_commands()
+    life.step("tune --nodes 10000", PARTLY_FAILED, name="tune")
+    life.upgrade()
+    life.upgrade_to_broken_daemon()
+    life.step("cluster rotate-keys", PARTLY_FAILED, name="rotate-keys")
+    life.require_ready("the rotation")
+    life.halve()
+    life.remove()
+
+
+def quick(life: Life) -> None:
+    """Compares counts before and after halving. Both sizes exceed the sample of workers that doctor contacts."""
+    life.create()
+    life.break_workers()
+    large = life.everyday_commands()
+    life.upgrade_to_broken_daemon()
+    life.halve()
+    for before, after in zip(large, life.everyday_commands()):
+        life.require(before.connections <= after.connections + life.workers // 4,
+                     f"a command needs {before.connections} connections, but {after.connections} with half the workers")
+        life.require(before.ssh_commands == 0, "an everyday command logged in to healthy workers")
+    life.remove()
+
+
+if __name__ == "__main__":
+    cluster, sequence = (Life(1, 80), quick) if sys.argv[1] == "quick" else (Life(3, int(sys.argv[1])), whole)
+    sequence(cluster)
+    cluster.save()
