@@ -11,7 +11,7 @@ SERVICES = "198.51.100.1"
 
 # TLS and SSH hide requests, so they are counted as the TCP segments that end a write. A repeated SYN is not a new connection.
 COUNTERS = f"""
-table ip meter {{
+table ip usage {{
     set broken {{ type ipv4_addr; }}
     counter connections {{}}
     counter requests {{}}
@@ -63,7 +63,7 @@ def farm(path: str = "") -> dict:
 
 def break_workers(dead: list[str], hanging: list[str]) -> None:
     addresses = run("belt", "ip", *dead, *hanging).split()
-    run("nft", f"add element ip meter broken {{ {', '.join(addresses)} }}")
+    run("nft", f"add element ip usage broken {{ {', '.join(addresses)} }}")
     for name in dead + hanging:
         farm(f"{'kill' if name in dead else 'hang'}/{name}")
 
@@ -84,7 +84,7 @@ def measure(line: str, log: pathlib.Path) -> Measurement:
 
 def _counters() -> dict[str, int]:
     link = pathlib.Path("/sys/class/net/wlan0/statistics")
-    listed = json.loads(run("nft", "-j", "list", "counters", "table", "ip", "meter"))["nftables"]
+    listed = json.loads(run("nft", "-j", "list", "counters", "table", "ip", "usage"))["nftables"]
     return {"sent": int((link / "tx_bytes").read_text()), "received": int((link / "rx_bytes").read_text()),
             "cloud_calls": cloud()["calls"], "ssh_commands": farm()["commands"],
             **{each["counter"]["name"]: each["counter"]["packets"] for each in listed if "counter" in each}}
