@@ -1,6 +1,7 @@
 package belt.operations.access.api;
 
 import belt.core.BeltException;
+import belt.core.Deadline;
 import belt.core.Outcome;
 import belt.provider.Machine;
 import java.time.Duration;
@@ -25,6 +26,8 @@ import org.jspecify.annotations.Nullable;
 /// @param <T> what an answer is
 final class FirstResponder<T> {
     private static final int MAX_PARALLEL = 16;
+    private static final int LIKELY_MANAGERS = 3;
+    private static final Duration MANAGERS_HEAD_START = Duration.ofSeconds(3);
 
     private final Function<Machine, T> ping;
     private final ToIntFunction<T> rank;
@@ -55,7 +58,10 @@ final class FirstResponder<T> {
             start(open.remove());
             hear(heard.poll(headStart.toNanos(), TimeUnit.NANOSECONDS));
         }
-        while (best == null || rank.applyAsInt(best) > 0) {
+        if (machines.size() > MAX_PARALLEL) {
+            askLikelyManagers(open);
+        }
+        while (!hasSuitable()) {
             while (running < MAX_PARALLEL && !open.isEmpty()) {
                 start(open.remove());
             }
@@ -64,10 +70,25 @@ final class FirstResponder<T> {
             }
             hear(heard.take());
         }
-        if (refusal != null && (best == null || rank.applyAsInt(best) > 0)) {
+        if (refusal != null && !hasSuitable()) {
             throw refusal;
         }
         return Optional.ofNullable(best);
+    }
+
+    private boolean hasSuitable() {
+        return best != null && rank.applyAsInt(best) == 0;
+    }
+
+    /// Managers come first in the order. While they are merely busy, idle workers would otherwise be pinged by the hundred.
+    private void askLikelyManagers(Deque<Machine> open) throws InterruptedException {
+        while (!hasSuitable() && running < LIKELY_MANAGERS) {
+            start(open.remove());
+        }
+        Deadline deadline = Deadline.in(MANAGERS_HEAD_START);
+        while (!hasSuitable() && running > 0 && !deadline.passed()) {
+            hear(heard.poll(deadline.left().toNanos(), TimeUnit.NANOSECONDS));
+        }
     }
 
     /// Why machines did not answer, as far as that is known: machine → problem.

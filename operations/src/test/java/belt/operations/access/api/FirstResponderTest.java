@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -47,6 +48,26 @@ class FirstResponderTest {
                         },
                         rank -> rank);
         assertThat(search.run(List.of(machine("a"), machine("b")), TIMEOUT)).contains(0);
+    }
+
+    @Test
+    void pingsNoWorkersOfALargeClusterWhileAManagerResponds() throws Exception {
+        var pings = new AtomicInteger();
+        var search =
+                new FirstResponder<Integer>(
+                        machine -> {
+                            pings.incrementAndGet();
+                            return switch (machine.name()) {
+                                case "0", "1" -> never(machine);
+                                case "2" -> 0;
+                                default -> 2;
+                            };
+                        },
+                        rank -> rank);
+        var machines = IntStream.range(0, 100).mapToObj(i -> machine("" + i)).toList();
+        assertThat(search.run(machines, Duration.ZERO)).contains(0);
+        assertThat(pings).hasValueLessThanOrEqualTo(3);
+        over.countDown();
     }
 
     @Test
