@@ -75,11 +75,14 @@ final class UpSummary {
         }
         List<ServiceSummary> services = manager.services().requireAll(compose.published().keySet());
         TaskSamples tasks =
-                manager.tasks().samples(services, Map.of("desired-state", List.of("running")));
+                manager.tasks()
+                        .samples(
+                                services.stream().filter(UpSummary::listsTasks).toList(),
+                                Map.of("desired-state", List.of("running")));
         var table = new TaskTable(call, manager, TaskTable.Style.PLAIN);
         for (ServiceSummary seen : services) {
             call.out().line("");
-            if (seen.isLarge()) {
+            if (!listsTasks(seen)) {
                 call.out()
                         .line(
                                 seen.name()
@@ -96,6 +99,10 @@ final class UpSummary {
         PortReport.show(call, ports.ask(compose.published(), machines, skipped));
         RouteReport.show(call, apis, compose.allServices());
         call.out().next("belt service ls");
+    }
+
+    private static boolean listsTasks(ServiceSummary service) {
+        return service.estimatedTasks() <= NameRanges.MAX_LISTED;
     }
 
     private static void showRanges(Call call, Collection<NodeSummary> nodes) {
