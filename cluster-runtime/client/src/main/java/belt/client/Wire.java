@@ -173,10 +173,10 @@ final class Wire implements AutoCloseable {
             String more,
             Patience patience)
             throws IOException {
-        String headers = method.equals("GET") ? more : more + command;
+        String headers = more + (method.equals("GET") ? "Accept-Encoding: deflate\r\n" : command);
         Connection.Answer answer =
                 connection.exchange(method, path, place(), body, patience, headers);
-        byte[] bytes = answer.body().readAllBytes();
+        byte[] bytes = answer.readBody();
         release(connection, answer.reusable());
         if (answer.status() >= 300) { // no manager redirects
             throw ApiFailure.of(answer.status(), bytes, place());

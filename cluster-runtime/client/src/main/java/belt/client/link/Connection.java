@@ -3,6 +3,7 @@ package belt.client.link;
 import belt.core.OutputEnd;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
+import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
 import java.io.FilterInputStream;
@@ -16,6 +17,7 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.zip.InflaterInputStream;
 import org.jspecify.annotations.Nullable;
 
 /// One connection with the part of HTTP/1.1 that the Docker API uses: bodies with a length, chunked ones, and ones
@@ -28,6 +30,17 @@ public final class Connection implements AutoCloseable {
     public record Answer(int status, Map<String, String> headers, InputStream body) {
         public String header(String name) {
             return headers.getOrDefault(name, "");
+        }
+
+        /// Reads the whole body, and decompresses it if necessary.
+        public byte[] readBody() throws IOException {
+            byte[] bytes = body.readAllBytes();
+            if (!header("content-encoding").equals("deflate")) {
+                return bytes;
+            }
+            try (var plain = new InflaterInputStream(new ByteArrayInputStream(bytes))) {
+                return plain.readAllBytes();
+            }
         }
 
         public boolean reusable() {

@@ -225,15 +225,22 @@ public final class Exchange {
 
     /// Sends a JSON response that may be long: up to a few pages are sent as a whole, longer ones are streamed.
     public void longJson(int status, Consumer<JsonWriter> body) throws IOException {
-        PagedOutput paged = new PagedOutput(() -> stream(status, "application/json"));
-        try {
+        // Only belt accepts nothing but deflate. Docker's clients get plain responses, as from
+        // Docker.
+        boolean deflate = "deflate".equals(header("Accept-Encoding"));
+        try (var paged =
+                new PagedOutput(
+                        () ->
+                                (deflate ? with("Content-Encoding", "deflate") : this)
+                                        .stream(status, "application/json"),
+                        deflate)) {
             JsonBodies.write(paged, body);
+            byte[] whole = paged.wholeOrFlush();
+            if (whole != null) {
+                send(status, "application/json", whole);
+            }
         } catch (UncheckedIOException e) {
             throw e.getCause();
-        }
-        byte[] whole = paged.wholeOrFlush();
-        if (whole != null) {
-            send(status, "application/json", whole);
         }
     }
 

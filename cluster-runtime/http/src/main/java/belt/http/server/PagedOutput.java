@@ -3,6 +3,8 @@ package belt.http.server;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.util.zip.Deflater;
+import java.util.zip.DeflaterOutputStream;
 import org.jspecify.annotations.Nullable;
 
 /// Buffers output until it is clear whether it fits into one page; only then is a stream opened.
@@ -16,10 +18,14 @@ final class PagedOutput extends OutputStream {
     }
 
     private final Opening opening;
+    private final boolean deflate;
     private final ByteArrayOutputStream page = new ByteArrayOutputStream(4096);
     private @Nullable OutputStream opened;
+    private @Nullable Deflater deflater;
 
-    PagedOutput(Opening opening) {
+    /// @param deflate whether to compress the stream
+    PagedOutput(Opening opening, boolean deflate) {
+        this.deflate = deflate;
         this.opening = opening;
     }
 
@@ -45,6 +51,10 @@ final class PagedOutput extends OutputStream {
         OutputStream to = opened;
         if (to == null) {
             to = opening.open();
+            if (deflate) {
+                deflater = new Deflater(Deflater.BEST_SPEED);
+                to = new DeflaterOutputStream(to, deflater, PAGE_BYTES);
+            }
             opened = to;
         }
         page.writeTo(to);
@@ -57,6 +67,17 @@ final class PagedOutput extends OutputStream {
             return page.toByteArray();
         }
         send();
+        if (opened instanceof DeflaterOutputStream compressed) {
+            compressed.finish();
+        }
         return null;
+    }
+
+    /// Releases the compressor. The stream stays open.
+    @Override
+    public void close() {
+        if (deflater != null) {
+            deflater.end();
+        }
     }
 }
