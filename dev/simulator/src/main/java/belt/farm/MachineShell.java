@@ -17,6 +17,7 @@ record MachineShell(BundleScripts bundles) {
                     "for d in /etc /opt",
                     "journalctl -u beltd",
                     "usermod",
+                    "Terminates the process group",
                     "mkdir -p /opt/belt && ");
 
     /// @return the exit code

@@ -26,7 +26,7 @@ record WorkerApi(ClusterNode node, SimulatedRuntime runtime) implements HttpConn
         for (String seconds : parameters(target, "seconds")) {
             Thread.sleep(Duration.ofSeconds(Long.parseLong(seconds))); // the duration of a probe
         }
-        return switch (target.getPath().replaceFirst("^/v1\\.\\d+", "")) {
+        return switch (target.getPath().replaceAll("^/v1\\.\\d+|(?<=/requests)/.*", "")) {
             case "/_ping" ->
                     new Response(
                             200,
@@ -36,7 +36,10 @@ record WorkerApi(ClusterNode node, SimulatedRuntime runtime) implements HttpConn
             case "/belt/v1/node" -> Response.ok(info());
             case "/belt/v1/diagnosis" -> Response.ok(networkFacts());
             case "/belt/v1/diagnosis/probe" -> Response.ok(paths(target));
-            case "/belt/v1/diagnosis/ways", "/belt/v1/diagnosis/drops" -> Response.ok(Map.of());
+            case "/belt/v1/diagnosis/ways",
+                    "/belt/v1/diagnosis/requests",
+                    "/belt/v1/diagnosis/drops" ->
+                    Response.ok(Map.of());
             case "/containers/json" -> Response.ok(List.of());
             case "/swarm/join" -> join(request.body());
             default -> {
