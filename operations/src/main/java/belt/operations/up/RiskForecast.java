@@ -47,7 +47,8 @@ record RiskForecast(
         if (currentState.nodes().isEmpty()) {
             return unseen(steps);
         }
-        if (steps.isEmpty() && stacks.stream().noneMatch(StackPlan::changes)) {
+        if (steps.stream().allMatch(UpStep.Repair.class::isInstance)
+                && stacks.stream().noneMatch(StackPlan::changes)) {
             return UpRisks.NONE;
         }
         ClusterClient client = apis.manager().client();
