@@ -111,7 +111,7 @@ class Life:
 
     def upgrade(self) -> None:
         self.step(f"manager upgrade --version {NEXT_VERSION}", 0, name="manager upgrade")
-        self.step(f"upgrade --version {NEXT_VERSION}", PARTLY_FAILED, name="upgrade")
+        self.step(f"upgrade -p 64 --version {NEXT_VERSION}", PARTLY_FAILED, name="upgrade")
         versions = bed.farm()["versions"]
         self.require(versions == {NEXT_VERSION: self.healthy()}, f"the workers run {versions} after the upgrade")
         self.require_ready("the upgrade")
@@ -119,7 +119,7 @@ class Life:
     def upgrade_to_broken_daemon(self) -> None:
         bundles.create_broken(BROKEN_VERSION)
         before = bed.farm()["versions"]
-        self.step(f"upgrade --version {BROKEN_VERSION} sim*", 1, PARTLY_FAILED, name="upgrade to a broken daemon")
+        self.step(f"upgrade -p 64 --version {BROKEN_VERSION} sim*", 1, PARTLY_FAILED, name="upgrade to a broken daemon")
         after = bed.farm()
         print(f"{after['failedStarts']} of {self.workers} workers received the broken daemon")
         self.require(1 <= after["failedStarts"] <= max(1, self.workers // 100), "the broken daemon reached no worker, or more than 1%")
@@ -144,10 +144,10 @@ def whole(life: Life) -> None:
     life.break_workers()
     life.everyday_commands()
     life.other_commands()
-    life.step("tune --nodes 10000", PARTLY_FAILED, name="tune")
+    life.step("tune -p 64 --nodes 10000", PARTLY_FAILED, name="tune")
     life.upgrade()
     life.upgrade_to_broken_daemon()
-    life.step("cluster rotate-keys", PARTLY_FAILED, name="rotate-keys")
+    life.step("cluster rotate-keys -p 64", PARTLY_FAILED, name="rotate-keys")
     life.require_ready("the rotation")
     life.halve()
     life.remove()
