@@ -91,9 +91,12 @@ record HostPlan(
                         "its records belong to another cluster; to replace them, list the host under dns.take_over");
             }
         }
+        // A restored cluster knows the original's addresses from its backup.
         List<DnsRecord> own =
-                existing.isOwned(status) || host.claimed() ? existing.ofNodes(status) : List.of();
-        List<DnsRecord> replaceable = takeOver || !rivals.isEmpty() ? existing.records() : own;
+                !existing.owners().isEmpty() || host.claimed()
+                        ? existing.ofNodes(status)
+                        : List.of();
+        List<DnsRecord> replaceable = takeOver ? existing.records() : own;
         String conflict =
                 existing.records().stream()
                         .filter(each -> !replaceable.contains(each))

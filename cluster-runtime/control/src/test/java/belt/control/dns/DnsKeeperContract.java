@@ -8,6 +8,7 @@ import belt.model.NodeState;
 import belt.model.NodeStatus;
 import belt.model.ResourceChange;
 import belt.model.ServiceId;
+import belt.model.dns.DnsStatus;
 import belt.model.dns.DnsWithdrawal;
 import belt.model.state.AcmeOrder;
 import belt.store.Action;
@@ -121,12 +122,17 @@ abstract class DnsKeeperContract {
         dns.route(HOST);
         var copy = new DnsCluster(zone, "198.51.100");
         copy.world.put(
+                DnsStatus.KIND,
+                DnsStatus.NAME,
+                dns.resources.find(DnsStatus.KIND, DnsStatus.NAME).orElseThrow().value());
+        copy.world.put(
                 ClusterRestore.KIND, ClusterRestore.NAME, ClusterRestore.of(List.of(), true));
         copy.route(HOST, "new.shop.test", "theirs.shop.test");
         assertThat(copy.withdraw(4).cachedFor()).isZero();
         assertPublished(HOST, 1, 2);
         assertPublished("new.shop.test");
 
+        zone.add(HOST, "A", "203.0.113.3");
         copy.cluster.propose(
                 new Action.PutResource(
                         ClusterRestore.KIND.encode(
@@ -134,7 +140,9 @@ abstract class DnsKeeperContract {
                         Action.ANY_VERSION));
         copy.pass();
         dns.pass(RecordWriter.RECHECK);
-        assertThat(zone.values(HOST, "A")).containsOnly("198.51.100.1", "198.51.100.2");
+        assertThat(zone.values(HOST, "A"))
+                .containsOnly("198.51.100.1", "198.51.100.2", "203.0.113.3");
+        assertThat(copy.problem(HOST)).contains("203.0.113.3", "take_over");
         assertThat(dns.problem(HOST)).contains("another cluster");
         assertPublished("theirs.shop.test");
     }
