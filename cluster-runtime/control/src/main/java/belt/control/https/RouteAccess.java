@@ -107,6 +107,8 @@ record RouteAccess(SortedMap<String, UserList> users) {
                 "http-request set-var(txn.canonical) 'path,url_dec,lower,regsub(\"\\\\x5c\",/,g),regsub(\";[^/]*\",,g),regsub(//+,/,g)' if protected");
         lines.add(reject + "protected !{ var(txn.canonical) -m beg / }");
         lines.add(reject + "protected { var(txn.canonical) -m reg '/[.][.]?(/|$)' }");
+        // Servlet containers strip parameters before decoding, and read `/;%2fx/admin` as `/admin`.
+        lines.add(reject + "protected { path_reg -i ';[^/;]*(%2f|%5c|\\x5c)' }");
         lines.add(reject + "protected { path_sub %00 '#' }");
         return lines;
     }

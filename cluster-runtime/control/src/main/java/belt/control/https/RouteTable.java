@@ -62,6 +62,10 @@ record RouteTable(List<Entry> entries) {
                         .sorted(
                                 Comparator.comparing((Entry entry) -> entry.route().isWildcard())
                                         .thenComparing(entry -> entry.route().host())
+                                        // protected paths match in any case
+                                        .thenComparing(
+                                                entry -> entry.route().path(),
+                                                String.CASE_INSENSITIVE_ORDER.reversed())
                                         .thenComparing(
                                                 entry -> entry.route().path(),
                                                 Comparator.reverseOrder()))

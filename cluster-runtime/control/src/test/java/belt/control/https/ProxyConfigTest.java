@@ -322,6 +322,7 @@ class ProxyConfigTest {
                 "users",
                 "# staff\r\nada:$2y$05$abcdefghijklmnopqrstuupx2xBUC4954936wVIjyyPHmUBFu0wCW\r\nbob:$6$salt$EKAzVF.D6h/HjyB3m.bchRrU8x4BmDjdVW.Mar1CP.PWMfkTUFpdVl3Hqj8DLdTLt08675by/tnwtv3Cu7Q4m/\n");
         route("admin", "host=plain.test path=/admin port=8001 https=false basic_auth=users");
+        route("keys", "host=plain.test path=/Admin/keys port=8001 https=false allow=192.0.2.1");
         start(ProxySettings.DEFAULT);
         assertThat(world.configuration()).doesNotContain("$2y$");
         for (String user : List.of("ada:open sesame", "bob:other")) {
@@ -332,9 +333,11 @@ class ProxyConfigTest {
                         401,
                         "/admin /admin/x /admin?a //admin /%61dmin /ADMIN /admin;a/x /;/admin /admin%2fx /\\admin http://plain.test/admin",
                         400,
-                        "/x/../admin /./admin /x/%2e%2e/admin /x/..;/admin /admin%00 /%61dmin/%zz /admin#a",
+                        "/x/../admin /./admin /x/%2e%2e/admin /x/..;/admin /admin%00 /%61dmin/%zz /admin#a /;%2Fx/admin /;a;%5cx/admin /;\\x/admin",
+                        403,
+                        "/Admin/keys /admin/keys",
                         200,
-                        "/ /administrator /x/admin /a..b /%c3%a4 /?a=%zz/../")
+                        "/ /administrator /x/admin /a..b /a;b/c%2fd /%c3%a4 /?a=%zz/../")
                 .forEach((status, paths) ->
                         assertThat(paths.split(" "))
                                 .allSatisfy(path ->
