@@ -160,7 +160,7 @@ public final class IngressForwarder implements AutoCloseable {
                                     new InetSocketAddress(key.port()),
                                     served.backends,
                                     timer,
-                                    limit.connections());
+                                    limit);
                     case UDP ->
                             new UdpListener(
                                     new InetSocketAddress(key.port()),

@@ -70,8 +70,7 @@ public final class PrivatePorts implements AutoCloseable {
         Listener listener =
                 port.protocol() == Protocol.UDP
                         ? new UdpListener(port.socketAddress(), destination, limit.flows())
-                        : new TcpListener(
-                                port.socketAddress(), destination, timer, limit.connections());
+                        : new TcpListener(port.socketAddress(), destination, timer, limit);
         try {
             listener.open();
         } catch (IOException e) {

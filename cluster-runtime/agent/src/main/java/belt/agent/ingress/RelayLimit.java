@@ -1,9 +1,12 @@
 package belt.agent.ingress;
 
+import java.time.Duration;
 import java.util.concurrent.Semaphore;
 
 /// Limits what a group of ports relays at once, so that clients cannot exhaust beltd's heap. Idle UDP flows do not delay TCP connections.
-record RelayLimit(Semaphore connections, Semaphore flows) {
+///
+/// @param halfClosed how long a client may stay silent after the task has closed its side
+record RelayLimit(Semaphore connections, Semaphore flows, Duration halfClosed) {
     /// The buffers, sockets and thread stacks.
     private static final int CONNECTION_BYTES = 40 * 1024;
 
@@ -12,7 +15,10 @@ record RelayLimit(Semaphore connections, Semaphore flows) {
     /// An eighth of the heap for each protocol.
     static RelayLimit ofHeap() {
         long bytes = Runtime.getRuntime().maxMemory() / 8;
-        return new RelayLimit(permits(bytes / CONNECTION_BYTES), permits(bytes / FLOW_BYTES));
+        return new RelayLimit(
+                permits(bytes / CONNECTION_BYTES),
+                permits(bytes / FLOW_BYTES),
+                Duration.ofMinutes(1));
     }
 
     private static Semaphore permits(long count) {

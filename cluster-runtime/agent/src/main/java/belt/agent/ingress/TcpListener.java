@@ -6,12 +6,12 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.net.SocketTimeoutException;
 import java.net.StandardSocketOptions;
 import java.nio.channels.ClosedChannelException;
 import java.nio.channels.ServerSocketChannel;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.Semaphore;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -28,12 +28,11 @@ final class TcpListener implements Listener {
     private final InetSocketAddress address;
     private final Destination destination;
     private final Timer timer;
-    private final Semaphore permits;
+    private final RelayLimit limit;
     private volatile @Nullable ServerSocketChannel channel;
 
-    TcpListener(
-            InetSocketAddress address, Destination destination, Timer timer, Semaphore permits) {
-        this.permits = permits;
+    TcpListener(InetSocketAddress address, Destination destination, Timer timer, RelayLimit limit) {
+        this.limit = limit;
         this.port = address.getPort();
         this.address = address;
         this.destination = destination;
@@ -62,7 +61,7 @@ final class TcpListener implements Listener {
         while (from.isOpen()) {
             try {
                 Socket client = from.accept().socket();
-                permits.acquireUninterruptibly();
+                limit.connections().acquireUninterruptibly();
                 Thread.ofVirtual().name("ingress " + port).start(() -> serve(client));
             } catch (ClosedChannelException e) {
                 return;
@@ -85,6 +84,7 @@ final class TcpListener implements Listener {
             try (Socket backend = found.get()) {
                 client.setTcpNoDelay(true);
                 client.setKeepAlive(true);
+                client.setSoTimeout((int) limit.halfClosed().toMillis());
                 backend.setTcpNoDelay(true);
                 backend.setKeepAlive(true);
                 Thread back =
@@ -99,7 +99,7 @@ final class TcpListener implements Listener {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } finally {
-            permits.release();
+            limit.connections().release();
         }
     }
 
@@ -108,13 +108,27 @@ final class TcpListener implements Listener {
         try {
             InputStream in = from.getInputStream();
             OutputStream out = to.getOutputStream();
-            for (int count = in.read(buffer); count >= 0; count = in.read(buffer)) {
+            for (int count = read(from, in, buffer); count >= 0; count = read(from, in, buffer)) {
                 out.write(buffer, 0, count);
             }
             to.shutdownOutput();
         } catch (IOException e) {
             close(from); // wakes the thread of the other direction, which ends too
             close(to);
+        }
+    }
+
+    /// Times out only after the other side has finished. A client that never closes would otherwise keep its permit forever.
+    private static int read(Socket from, InputStream in, byte[] buffer) throws IOException {
+        while (true) {
+            boolean halfClosed = from.isOutputShutdown();
+            try {
+                return in.read(buffer);
+            } catch (SocketTimeoutException e) {
+                if (halfClosed) {
+                    throw e;
+                }
+            }
         }
     }
 

@@ -25,6 +25,7 @@ import java.net.Socket;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -198,9 +199,35 @@ class IngressForwarderTest {
     }
 
     @Test
+    void aSilentClientLosesItsTurnOnlyAfterTheTaskHasClosed() throws Exception {
+        int port = Ports.free();
+        InetAddress loopback = InetAddress.getLoopbackAddress();
+        var limit = new RelayLimit(new Semaphore(1), new Semaphore(1), Duration.ofMillis(20));
+        try (var task = new ServerSocket(0, 1, loopback);
+                var limited = new IngressForwarder(timer, limit)) {
+            task.setSoTimeout(10_000);
+            limited.apply(
+                    table(
+                            port,
+                            Protocol.TCP,
+                            new Backend(
+                                    new TaskId("t"),
+                                    new NodeId("n"),
+                                    loopback.getHostAddress(),
+                                    task.getLocalPort())));
+            try (var _ = new Socket(loopback, port);
+                    Socket relayed = task.accept()) {
+                assertThat(limit.connections().tryAcquire(200, TimeUnit.MILLISECONDS)).isFalse();
+                relayed.shutdownOutput();
+                assertThat(limit.connections().tryAcquire(10, TimeUnit.SECONDS)).isTrue();
+            }
+        }
+    }
+
+    @Test
     void connectionsBeyondTheLimitWaitForTheirTurn() throws Exception {
         int port = Ports.free();
-        var limit = new RelayLimit(new Semaphore(1), new Semaphore(1));
+        var limit = new RelayLimit(new Semaphore(1), new Semaphore(1), Duration.ofMinutes(1));
         try (Echo echo = Echo.named("e");
                 var limited = new IngressForwarder(timer, limit)) {
             limited.apply(table(port, Protocol.TCP, echo.backend()));
