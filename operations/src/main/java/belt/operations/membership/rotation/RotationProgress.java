@@ -19,6 +19,7 @@ public record RotationProgress(ClusterState cluster, InstantSource clock) {
     static final String RESUME = "belt cluster rotate-keys --resume";
 
     private static final String STARTED = "rotation/started";
+    private static final String SINCE = "rotation/since";
     private static final String FILE = "rotation/progress";
     private static final String PENDING = "pending ";
     private static final String DONE = "done ";
@@ -34,20 +35,27 @@ public record RotationProgress(ClusterState cluster, InstantSource clock) {
         return read(PARTIAL);
     }
 
+    /// The keys that were replaced recently, including partial ones.
     private Set<KeyKind> done() {
         return isRecent() ? read(DONE) : EnumSet.noneOf(KeyKind.class);
     }
 
     /// The time at which the rotation began, in epoch milliseconds.
     public String id() {
-        return cluster.read(STARTED)
-                .map(String::strip)
-                .filter(text -> text.matches("[0-9]{1,15}"))
-                .orElse("0");
+        return readTime(STARTED).orElse("0");
     }
 
+    private Optional<String> readTime(String file) {
+        return cluster.read(file).map(String::strip).filter(text -> text.matches("[0-9]{1,15}"));
+    }
+
+    private void writeTime(String file) {
+        cluster.writePrivate(file, (clock.millis() + "\n").getBytes(StandardCharsets.UTF_8));
+    }
+
+    /// Counts from the first of the finished keys, so that rotating another key does not make them recent again.
     private boolean isRecent() {
-        return Instant.ofEpochMilli(Long.parseLong(id()))
+        return Instant.ofEpochMilli(Long.parseLong(readTime(SINCE).orElseGet(this::id)))
                 .plus(CONTINUATION)
                 .isAfter(clock.instant());
     }
@@ -87,10 +95,14 @@ public record RotationProgress(ClusterState cluster, InstantSource clock) {
         Set<KeyKind> catchingUp = partial();
         if (mode == KeyRotation.Mode.RESUME) {
             all.removeIf(kind -> !catchingUp.contains(kind) && !pending().contains(kind));
-        } else if (mode == KeyRotation.Mode.RESTART || !isRecent()) {
+        } else if (mode == KeyRotation.Mode.RESTART) {
             catchingUp.clear();
-        } else if (named.isEmpty()) {
-            all.removeAll(done());
+        } else {
+            Set<KeyKind> done = done();
+            catchingUp.retainAll(done);
+            if (named.isEmpty()) {
+                all.removeIf(kind -> done.contains(kind) && !catchingUp.contains(kind));
+            }
         }
         if (all.contains(KeyKind.OPERATOR_CA) && !catchingUp.contains(KeyKind.OPERATOR_CA)) {
             all.add(KeyKind.OPERATORS);
@@ -110,12 +122,15 @@ public record RotationProgress(ClusterState cluster, InstantSource clock) {
         Set<KeyKind> done = done();
         boolean repeated = done.removeAll(requested);
         if (pending.isEmpty() || repeated || !isRecent()) {
-            cluster.writePrivate(STARTED, (clock.millis() + "\n").getBytes(StandardCharsets.UTF_8));
+            writeTime(STARTED);
         }
         pending.addAll(requested);
         Set<KeyKind> partial = partial();
         partial.removeAll(requested);
         save(pending, partial, done);
+        if (done.isEmpty()) {
+            writeTime(SINCE);
+        }
         requested.forEach(kind -> findStaged(kind).ifPresent(StagedKeys::supersede));
     }
 
@@ -124,9 +139,14 @@ public record RotationProgress(ClusterState cluster, InstantSource clock) {
         Set<KeyKind> pending = pending();
         Set<KeyKind> partial = partial();
         Set<KeyKind> done = done();
-        pending.remove(kind);
-        partial.remove(kind);
-        (everywhere ? done : partial).add(kind);
+        if (pending.remove(kind)) {
+            done.add(kind);
+        }
+        if (everywhere) {
+            partial.remove(kind);
+        } else {
+            partial.add(kind);
+        }
         save(pending, partial, done);
         discardFinishedKeys();
     }
@@ -158,6 +178,7 @@ public record RotationProgress(ClusterState cluster, InstantSource clock) {
         if (pending.isEmpty() && partial.isEmpty()) {
             cluster.delete(FILE);
             cluster.delete(STARTED);
+            cluster.delete(SINCE);
         } else {
             cluster.writePrivate(
                     FILE,

@@ -66,6 +66,24 @@ class RotationProgressTest {
     }
 
     @Test
+    void rotatingOneKeyDoesNotMakeTheOthersRecent() {
+        progress().begin(select(Set.of()));
+        for (KeyKind kind : KeyKind.values()) {
+            progress().finish(kind, kind != KeyKind.SSH);
+        }
+        for (int i = 0; i < 3; i++) {
+            now = now.plus(Duration.ofHours(20));
+            progress().begin(Set.of(KeyKind.JOIN_TOKENS));
+            progress().finish(KeyKind.JOIN_TOKENS, true);
+        }
+
+        assertThat(progress().select(Set.of(), KeyRotation.Mode.AUTOMATIC).replaced())
+                .contains(KeyKind.SSH, KeyKind.OPERATOR_CA, KeyKind.NODE_CA);
+        assertThat(progress().select(Set.of(), KeyRotation.Mode.RESUME).catchingUp())
+                .containsExactly(KeyKind.SSH);
+    }
+
+    @Test
     void keepsOldKeysOnlyWhileAMachineMayNeedThem() {
         rotate("first");
         assertThat(rotate("second", "a")).containsExactly("first");
