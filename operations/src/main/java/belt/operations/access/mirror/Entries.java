@@ -127,7 +127,9 @@ final class Entries {
     /// The part that an entry travels in. The journal only grows, so each of its pieces is a part that is written until it is full.
     static String partOf(String key) {
         String kind = classOf(key).orElseThrow();
-        if (fileOf(key).equals(RANGES) || key.equals(ClusterImage.MARK)) {
+        if (fileOf(key).equals(RANGES)
+                || fileOf(key).equals(RetiredKeys.REVOKED_OPERATORS)
+                || key.equals(ClusterImage.MARK)) {
             // Older versions drop unknown entries from the parts that they rewrite.
             return kind + "-" + digest(fileOf(key));
         }
