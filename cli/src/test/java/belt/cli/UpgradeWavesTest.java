@@ -110,6 +110,19 @@ class UpgradeWavesTest {
     }
 
     @Test
+    void hostKeysChangeOnlyUnderTheLock() {
+        String version = cluster.release();
+        cluster.host("node2").useFirstBootKey();
+
+        cluster.belt("node upgrade");
+        assertThat(cluster.versions(cluster.workers())).containsOnly(version);
+        assertThat(changes("create a host key")).isEmpty();
+
+        cluster.belt("repair node2");
+        assertThat(changes("create a host key")).hasSize(1);
+    }
+
+    @Test
     void aResumedRebootSkipsTheFinishedNodes() {
         String resume =
                 Interruption.CTRL_C.cut(

@@ -83,10 +83,15 @@ public final class NodeProvisioner {
     /// @param spec the node's spec
     /// @param mayBoot whether it may still be starting; else one that accepts no login is given up within seconds
     /// @param awaitAddress whether its provider assigned its cluster address, which may then appear late
+    /// @param replaceHostKey whether a first-boot host key is replaced; other operators learn of that only under the cluster's lock
     public record NodeRequest(
-            SshTarget target, NodeSpec spec, boolean mayBoot, boolean awaitAddress) {
+            SshTarget target,
+            NodeSpec spec,
+            boolean mayBoot,
+            boolean awaitAddress,
+            boolean replaceHostKey) {
         public NodeRequest(SshTarget target, NodeSpec spec) {
-            this(target, spec, true, false);
+            this(target, spec, true, false, true);
         }
     }
 
@@ -227,7 +232,7 @@ public final class NodeProvisioner {
                                     () -> facts(session, wanted.spec()),
                                     deadline,
                                     what -> listener.onBoot().accept(node, what));
-            if (OwnHostKey.isDue(facts.content(OwnHostKey.FILE))) {
+            if (wanted.replaceHostKey() && OwnHostKey.isDue(facts.content(OwnHostKey.FILE))) {
                 OwnHostKey.make(session, client).ifPresent(notes::add);
             }
             NodePlan planned = nodePlan(facts, wanted.spec(), wanted.target().user());

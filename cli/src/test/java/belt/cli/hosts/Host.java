@@ -1,5 +1,6 @@
 package belt.cli.hosts;
 
+import belt.provision.ssh.OwnHostKey;
 import belt.provision.system.NodePaths;
 import java.util.HashMap;
 import java.util.Map;
@@ -122,6 +123,11 @@ public final class Host {
     /// Leaves the bundle of a much older version on it, as earlier upgrades do.
     public synchronized void keepOldBundle() {
         bundles.put("0.9.0", "0".repeat(64));
+    }
+
+    /// Marks its host key as one from user data.
+    public void useFirstBootKey() {
+        write(OwnHostKey.FILE, new File("644", Optional.of("key " + OwnHostKey.FIRST_BOOT)));
     }
 
     /// How often it was switched on again.

@@ -65,6 +65,9 @@ record HostShell(Host host, ChangeGate gate) {
     }
 
     private Result step(String script) throws IOException {
+        if (script.contains("ssh-keygen")) {
+            return change("create a host key", () -> {});
+        }
         if (script.contains("tar -xzf")) {
             return unpack(word("version=(\\S+)", script), word("sha256=(\\w{64})", script));
         }

@@ -173,7 +173,7 @@ public final class NodeProvisioning {
         return SiteCarriers.forUpgrade(ssh.client(machines), siteOf, limits.parallel(), holders);
     }
 
-    /// Distributes bundles through carriers that outlast a call.
+    /// For an upgrade: distributes bundles through carriers that outlast a call, and keeps host keys, because the cluster's lock may be free.
     public NodeProvisioning through(SiteCarriers shared) {
         NodeProvisioning changed = copy();
         changed.carriers = Optional.of(shared);
@@ -264,7 +264,8 @@ public final class NodeProvisioning {
                                                     ca,
                                                     freshCertificates)),
                             !booted.test(machine),
-                            !Nodes.isExternal(machine)));
+                            !Nodes.isExternal(machine),
+                            carriers.isEmpty()));
         }
 
         var byName = new HashMap<String, Machine>();
