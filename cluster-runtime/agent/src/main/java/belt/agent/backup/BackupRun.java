@@ -32,7 +32,7 @@ record BackupRun(Restic restic, BackupPlan plan, Workloads workloads) {
             // A partial upload must not take the space that other jobs need.
             throw pruner.afterFailure(e)
                     ? new BackupFailure(
-                            "there is not enough space even without expired snapshots; lower keep or add space: "
+                            "there is not enough space even without expired snapshots; add space, or lower keep if it is the repository that is full: "
                                     + e.getMessage())
                     : e;
         }

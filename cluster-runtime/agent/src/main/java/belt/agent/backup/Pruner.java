@@ -27,7 +27,7 @@ record Pruner(Restic restic, BackupPlan plan) {
     /// restic passes on the text of the storage's error, and has no exit code for it.
     private static final Pattern FULL =
             Pattern.compile(
-                    "(?i)no space left|quota|insufficient storage|storage ?full|cap.exceeded|minimum free (drive|disk)");
+                    "(?i)no space left|quota.{0,20}(exceeded|reached)|exceed.{0,40}quota|insufficient storage|storage ?full|cap.exceeded|minimum free (drive|disk)");
 
     private static final long RESERVE_BYTES = 16L << 20;
 
@@ -56,7 +56,7 @@ record Pruner(Restic restic, BackupPlan plan) {
         List<VolumeSnapshot> expired =
                 Retention.expired(catalog.snapshots(), saved, plan.settings().retention());
         String error = remove(catalog, expired);
-        report(FULL.matcher(error).find() ? freeSpace() : error);
+        report(isFull(error) ? freeSpace() : error);
     }
 
     /// @return whether the backup ran out of space, and everything that may go was removed
@@ -67,7 +67,7 @@ record Pruner(Restic restic, BackupPlan plan) {
             if ((check != null && check.damaged()) || restic.programs().deadline().passed()) {
                 return false;
             }
-            if (FULL.matcher(String.valueOf(failure.getMessage())).find()) {
+            if (isFull(String.valueOf(failure.getMessage()))) {
                 restic.log().accept("freeing space in the repository: " + failure.getMessage());
                 return report(freeSpace());
             }
@@ -87,6 +87,11 @@ record Pruner(Restic restic, BackupPlan plan) {
             restic.log().accept("cleaning up the repository failed: " + BackupFailure.describe(e));
         }
         return false;
+    }
+
+    /// A `before` command does not write to the repository, and must not be repeated because of its own errors.
+    static boolean isFull(String error) {
+        return !error.startsWith("the before command") && FULL.matcher(error).find();
     }
 
     private static boolean isUpload(VolumeSnapshot snapshot) {

@@ -20,14 +20,28 @@ final class Retention {
     private Retention() {}
 
     /// The days, weeks or months, in UTC, that have a kept backup.
-    private record Period(long limit, UnaryOperator<LocalDate> start, Set<LocalDate> taken) {
+    private record Period(
+            long limit,
+            UnaryOperator<LocalDate> start,
+            Set<LocalDate> taken,
+            Set<LocalDate> withoutDump) {
         Period(long limit, UnaryOperator<LocalDate> start) {
-            this(limit, start, new HashSet<>());
+            this(limit, start, new HashSet<>(), new HashSet<>());
         }
 
         boolean take(VolumeSnapshot snapshot) {
+            return taken.size() < limit && taken.add(startOf(snapshot));
+        }
+
+        /// The newest backup of a period is kept even without a dump, but does not displace one that has it.
+        boolean takeWithoutDump(VolumeSnapshot snapshot) {
             return taken.size() < limit
-                    && taken.add(start.apply(LocalDate.ofInstant(snapshot.time(), ZoneOffset.UTC)));
+                    && !taken.contains(startOf(snapshot))
+                    && withoutDump.add(startOf(snapshot));
+        }
+
+        private LocalDate startOf(VolumeSnapshot snapshot) {
+            return start.apply(LocalDate.ofInstant(snapshot.time(), ZoneOffset.UTC));
         }
     }
 
@@ -73,7 +87,10 @@ final class Retention {
                     first.pass() != VolumeSnapshot.Pass.LIVE
                             && (keep.keepsAll() || kept < keep.last());
             for (Period period : periods) {
-                wanted |= counts && period.take(first);
+                wanted |=
+                        counts
+                                ? period.take(first)
+                                : first.complete() && period.takeWithoutDump(first);
             }
             if (!wanted) {
                 expired.addAll(capture);

@@ -30,6 +30,11 @@ class SnapshotRulesTest {
     private int taken;
 
     private VolumeSnapshot add(BackupScope scope, String dataSet, long bytes, boolean complete) {
+        return add(scope, dataSet, bytes, complete, false);
+    }
+
+    private VolumeSnapshot add(
+            BackupScope scope, String dataSet, long bytes, boolean complete, boolean stopped) {
         String id = "s" + ++taken;
         all.add(
                 new VolumeSnapshot(
@@ -44,7 +49,7 @@ class SnapshotRulesTest {
                         bytes,
                         bytes,
                         complete,
-                        false));
+                        stopped));
         return all.getLast();
     }
 
@@ -236,5 +241,30 @@ class SnapshotRulesTest {
                         "04-09T00",
                         "04-10T00",
                         "04-10T12");
+    }
+
+    @Test
+    void theLastBackupOfAStoppedServiceStaysForItsPeriod() {
+        var daily = new KeepPolicy(0, 2, 0, 0);
+        VolumeSnapshot withDump = add(PRODUCTION, "a");
+        VolumeSnapshot earlier = add(PRODUCTION, "a", 100, true, true);
+        VolumeSnapshot last = add(PRODUCTION, "a", 100, true, true);
+        taken = 86_400;
+        assertThat(Retention.expired(all, List.of(add(PRODUCTION, "a")), daily))
+                .containsExactly(earlier);
+        taken = 2 * 86_400;
+        assertThat(Retention.expired(all, List.of(add(PRODUCTION, "a")), daily))
+                .containsExactly(last, earlier, withDump);
+    }
+
+    @Test
+    void onlyAStorageErrorFreesTheRepository() {
+        assertThat(List.of("no space left on device", "disk quota exceeded", "QuotaExceeded"))
+                .allMatch(Pruner::isFull);
+        assertThat(
+                        List.of(
+                                "backing up shop_quotas failed: input/output error",
+                                "the before command of data failed: No space left on device"))
+                .noneMatch(Pruner::isFull);
     }
 }
