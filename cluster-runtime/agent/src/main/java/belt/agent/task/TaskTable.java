@@ -87,12 +87,6 @@ public final class TaskTable implements AutoCloseable {
                         ports);
     }
 
-    /// Restores the tasks of the journal, without contacting a manager.
-    public void resume() {
-        restore();
-        proceed();
-    }
-
     /// Lets the restored tasks continue. Has no effect on those that already do.
     public void proceed() {
         allRunners().forEach(TaskRunner::begin);

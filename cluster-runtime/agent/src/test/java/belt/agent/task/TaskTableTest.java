@@ -243,7 +243,8 @@ class TaskTableTest {
                         TaskStatus.of(TaskState.RUNNING, NOW));
         TaskTable later = table(new Remembered(held));
 
-        later.resume();
+        later.restore();
+        later.proceed();
         Wait.until("watched", () -> executor.box("t1").calls.contains("exit"));
         executor.box("t1").exit.complete(Exit.of(1, Observation.NONE));
 
@@ -260,7 +261,8 @@ class TaskTableTest {
                         TaskStatus.of(TaskState.PREPARING, NOW));
         TaskTable later = table(new Remembered(held));
 
-        later.resume();
+        later.restore();
+        later.proceed();
 
         awaitState(TaskState.RUNNING);
         assertThat(later.snapshot().getFirst().id()).isEqualTo(new TaskId("t1"));

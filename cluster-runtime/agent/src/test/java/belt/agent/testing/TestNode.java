@@ -48,7 +48,8 @@ public final class TestNode implements AutoCloseable {
                         VolumeCheck.NONE,
                         timer,
                         Clock.systemUTC());
-        tasks.resume();
+        tasks.restore();
+        tasks.proceed();
     }
 
     public void assign(ServiceSpec spec, AssignedTask task) {

@@ -44,10 +44,9 @@ final class AddressFollower {
     }
 
     /// @param accepted whether the cluster has accepted the present hardware
-    /// @return whether an address is gone together with its network card, as on a copy of the disk
+    /// @return as {@link #hasLostCard}
     boolean update(List<String> configured, List<Device> devices, boolean accepted) {
         var next = new HashMap<String, Seen>();
-        boolean moved = false;
         for (String address : configured) {
             Seen before = known.get(address);
             Device owner =
@@ -64,14 +63,23 @@ final class AddressFollower {
                                                 successor(before.address(), device)))
                                 .orElse(before);
                 next.put(address, now);
-                moved |= devices.stream().noneMatch(each -> each.mac().equals(now.mac()));
             }
         }
         if (!next.equals(known)) {
             known = next;
             save();
         }
-        return moved;
+        return hasLostCard(devices);
+    }
+
+    /// Whether an address is gone together with its network card, as on a copy of the disk.
+    boolean hasLostCard(List<Device> devices) {
+        return known.entrySet().stream()
+                .anyMatch(seen ->
+                        devices.stream()
+                                .noneMatch(each ->
+                                        each.has(seen.getKey())
+                                                || each.mac().equals(seen.getValue().mac())));
     }
 
     String current(String configured) {

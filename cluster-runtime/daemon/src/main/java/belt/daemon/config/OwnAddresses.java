@@ -127,7 +127,12 @@ public final class OwnAddresses {
 
     /// Whether the node's address and its network card have both been replaced.
     public boolean isOnOtherHardware() {
-        return moved;
+        return moved && isCardStillLost();
+    }
+
+    /// After a boot, the interface may have come up since the last check.
+    private synchronized boolean isCardStillLost() {
+        return follower.hasLostCard(interfaces.devices());
     }
 
     /// Makes the present network cards the node's own.

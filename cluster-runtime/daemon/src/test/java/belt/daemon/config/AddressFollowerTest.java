@@ -42,4 +42,17 @@ class AddressFollowerTest {
         boot(true, "cc", "10.0.0.8");
         assertThat(boot(false, "cc", "10.0.0.8")).isEqualTo("10.0.0.8");
     }
+
+    @Test
+    void anInterfaceThatComesUpLateIsRecognizedBeforeTheNextUpdate() {
+        boot(false, "aa", "10.0.0.5");
+        var follower = new AddressFollower(directory.resolve("interfaces"));
+        assertThat(follower.update(List.of("10.0.0.5"), List.of(), false)).isTrue();
+        assertThat(follower.hasLostCard(List.of(new Device("eth0", "aa", List.of("10.0.0.8")))))
+                .isFalse();
+        assertThat(follower.hasLostCard(List.of(new Device("eth0", "bb", List.of("10.0.0.5")))))
+                .isFalse();
+        assertThat(follower.hasLostCard(List.of(new Device("eth0", "bb", List.of("10.0.0.8")))))
+                .isTrue();
+    }
 }
