@@ -76,7 +76,9 @@ record MachineSurvey(
                         || node.manager()
                         || !node.ready()
                         || disconnected.contains(node.id())
-                        || CertificateInspector.hasMoved(cluster, machine)) {
+                        || CertificateInspector.hasMoved(cluster, machine)
+                        || (reportsFormerAddress(node.publicAddress(), machine)
+                                && Nodes.lacksCertificate(cluster, machine))) {
                     doubtful.add(machine);
                     continue;
                 }
@@ -106,5 +108,12 @@ record MachineSurvey(
                         .filter(each -> working.contains(each.name()))
                         .sorted(Comparator.comparing(each -> !managers.contains(each.name())))
                         .toList());
+    }
+
+    /// A worker that joined with a ticket has no recorded certificate to compare, but keeps reporting the public address of its first boot.
+    private static boolean reportsFormerAddress(String reported, Machine machine) {
+        return !reported.isEmpty()
+                && !reported.equals(machine.network().publicAddress())
+                && !machine.addresses().contains(reported);
     }
 }

@@ -219,7 +219,8 @@ public record LockoutCheck(
     /// A machine is also silent during its first boot, and after it was stopped or deleted without belt.
     private boolean runs(Machine machine) throws InterruptedException {
         try (MachineProvider provider = providers.open(machine.provider())) {
-            return Files.exists(cluster.serverCertificate(machine.name()))
+            return (Files.exists(cluster.serverCertificate(machine.name()))
+                            || !cluster.inventory().nodeIds().of(List.of(machine)).isEmpty())
                     && provider.list(Selection.cluster()).stream()
                             .anyMatch(each ->
                                     each.id().equals(machine.id())
