@@ -7,6 +7,7 @@ import belt.model.Availability;
 import belt.pki.Pem;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -71,6 +72,47 @@ class TicketedUpTest {
         write("{name: big1}, {name: w1}");
         cluster.belt("up");
         assertThat(cluster.hosts().guests().boots()).containsExactly("w1", "big1");
+    }
+
+    @Test
+    void pinsTheHostKeyOfAWorkerThatJoinedAfterAnInterruption() throws IOException {
+        write("{name: w1}");
+        cluster.belt("up");
+        // Recreates the state of a run that stopped right after its order.
+        var knownHosts = cluster.folder().resolve(".belt/demo/known_hosts");
+        var journal = knownHosts.resolveSibling("journal.jsonl");
+        String address = cluster.belt("ip w1").out.strip();
+        Files.move(journal.resolveSibling("journal-history.jsonl"), journal);
+        List<String> lines = Files.readAllLines(journal);
+        String answer =
+                lines.stream().filter(each -> each.contains("\"answered\"")).toList().getLast();
+        Files.write(journal, lines.subList(0, lines.indexOf(answer) + 1));
+        Files.write(
+                knownHosts,
+                Files.readAllLines(knownHosts).stream()
+                        .filter(each -> !each.contains(address))
+                        .toList());
+
+        cluster.belt("up");
+        assertThat(knownHosts).content().contains(address + " ssh-ed25519 ");
+        assertThat(cluster.hosts().guests().boots()).containsExactly("w1");
+    }
+
+    @Test
+    void issuesTicketsOnlyForImagesWithSystemd() throws IOException {
+        var requests = new CopyOnWriteArrayList<String>();
+        cluster.hosts().observe(requests::add);
+
+        // The provider refuses each order, which stops the command only for machines that use SSH.
+        write("{name: w1, image: alpine-3.23, options: {most: 0}}");
+        cluster.belt(Exit.REFUSED, "up");
+        write("{name: w2, options: {most: 0, image: '1234'}}");
+        cluster.belt(Exit.REFUSED, "up");
+        assertThat(requests).noneMatch(each -> each.contains("/tickets/"));
+
+        write("{name: w3, image: ubuntu-24.04}");
+        cluster.belt("up");
+        assertThat(cluster.workers()).containsExactly("w3");
     }
 
     @Test

@@ -65,7 +65,7 @@ public record StateReader(
         Optional<ClusterClient> manager = survey.manager();
         if (save && manager.isPresent()) {
             recordMissingIds(survey.nodes(), answering);
-            endJoinedOrders(survey.nodes());
+            endJoinedOrders(survey.nodes(), machines);
         }
         return new CurrentState(
                 machines.stream().collect(Collectors.toMap(Machine::name, machine -> machine)),
@@ -98,12 +98,13 @@ public record StateReader(
     }
 
     /// Workers with tickets also join after an interruption, and then leave no step that would end their order.
-    private void endJoinedOrders(MachineNodes nodes) {
+    private void endJoinedOrders(MachineNodes nodes, List<Machine> machines) {
         for (Creation creation : Creation.unfinished(ClusterLedger.of(cluster, clock), clock)) {
             if (creation.leavesStragglers()
                     && creation.unanswered().isEmpty()
                     && creation.names().stream()
                             .allMatch(name -> nodes.findOfMachine(name).isPresent())) {
+                TicketOrders.pinHostKeys(cluster, creation, machines);
                 creation.end("done");
                 cluster.noteMadeByUp(clock);
             }

@@ -213,10 +213,8 @@ record TicketOrders(
                         .filter(each -> each.state() == MachineState.ACTIVE)
                         .map(Machine::name)
                         .collect(Collectors.toSet());
-        List<Machine> fresh =
-                machines.stream().filter(each -> awaited.contains(each.name())).toList();
         for (Creation creation : open) {
-            new MachineHostKeys(cluster).pin(fresh.stream().map(creation::withHostKey).toList());
+            pinHostKeys(cluster, creation, machines);
             if (creation.unanswered().isEmpty()) {
                 creation.end("done");
             }
@@ -228,6 +226,17 @@ record TicketOrders(
             }
         }
         skipped.accept(List.copyOf(outcomes.values()), "did not join");
+    }
+
+    /// Pins the first-boot keys of an order's machines before it ends. An interrupted run has not done so, nor has one that left stragglers.
+    static void pinHostKeys(ClusterState cluster, Creation order, List<Machine> machines) {
+        Set<String> batches = order.batchIds();
+        new MachineHostKeys(cluster)
+                .pin(
+                        machines.stream()
+                                .filter(each -> batches.contains(each.batch()))
+                                .map(order::withHostKey)
+                                .toList());
     }
 
     static BeltException notStarted(String name) {

@@ -22,6 +22,10 @@ import java.util.function.Supplier;
 /// Creates the new cloud workers of a plan with join tickets. They are ordered once the managers run, and set themselves up at first boot.
 /// The plan has the same steps for every worker; this class takes over those of its own. Not thread-safe.
 public final class TicketedWorkers {
+    /// The default image, and those named after a distribution with systemd. The join script sets up no other init system.
+    private static final String SYSTEMD_IMAGES =
+            "(?i)((debian|ubuntu|fedora|centos|rhel|rocky|alma|amazon|opensuse).*)?";
+
     private final ClusterState cluster;
     private final ClusterFile file;
     private final ClusterProviders providers;
@@ -99,7 +103,11 @@ public final class TicketedWorkers {
         ProviderType type = providers.type(group.provider());
         return type.can(Capability.USER_DATA)
                 && type.can(Capability.HOST_KEYS)
-                && group.system().isEmpty();
+                && group.system().isEmpty()
+                && (group.image().isEmpty()
+                                ? providers.image(type, group.options())
+                                : group.image())
+                        .matches(SYSTEMD_IMAGES);
     }
 
     /// Executes a step for the other machines, and creates the selected workers when the plan joins its workers.

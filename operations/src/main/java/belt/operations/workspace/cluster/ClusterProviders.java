@@ -214,12 +214,22 @@ public final class ClusterProviders {
     ///
     /// @throws BeltException.InvalidInput if its file cannot be read
     public String userData(ProviderType type, Map<String, String> options) {
+        return parse(type, options).userData().orElse("");
+    }
+
+    /// The image that these options or the environment select; empty if the provider chooses.
+    public String image(ProviderType type, Map<String, String> options) {
+        ProviderOptions parsed = parse(type, options);
+        return parsed.get("image", parsed.get("ami", ""));
+    }
+
+    private ProviderOptions parse(ProviderType type, Map<String, String> options) {
         requireAccepted(type.name(), options);
         var own = new LinkedHashMap<>(options);
         own.remove(ACCOUNT);
         var context =
                 ProviderContext.of(cluster.name(), cluster.folder(), around()).withOptions(own);
-        return ProviderOptions.read(type, context).userData().orElse("");
+        return ProviderOptions.read(type, context);
     }
 
     /// What providers have from the outside world.
