@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 /// Removes expired snapshots and their data, also from a repository that is full. It never removes what {@link Retention} keeps.
 record Pruner(Restic restic, BackupPlan plan) {
     /// How long a run waits for the exclusive lock before it leaves expired snapshots to the next run.
-    private static final Duration PATIENCE = Duration.ofSeconds(20);
+    private static final Duration LOCK_TIMEOUT = Duration.ofSeconds(20);
 
     /// After this time without pruning, a run waits as long as it takes.
     private static final Duration OVERDUE = Duration.ofDays(2);
@@ -157,7 +157,7 @@ record Pruner(Restic restic, BackupPlan plan) {
         List<String> arguments = forget(catalog, expired);
         arguments.add("--prune");
         String error =
-                run(arguments, overdue ? restic.programs().deadline() : Deadline.in(PATIENCE));
+                run(arguments, overdue ? restic.programs().deadline() : Deadline.in(LOCK_TIMEOUT));
         if (error.isEmpty()) {
             logRemoved(expired);
         }
