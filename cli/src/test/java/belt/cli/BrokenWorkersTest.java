@@ -26,6 +26,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
+import java.util.zip.ZipFile;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -81,7 +82,7 @@ class BrokenWorkersTest {
     }
 
     @Test
-    void listsOfALargeClusterComeThroughTheLeaderDespiteDeadMachines() {
+    void listsOfALargeClusterComeThroughTheLeaderDespiteDeadMachines() throws IOException {
         var inventory =
                 new ClusterState(cluster.folder().resolve(".belt/demo"), Access.READ_WRITE)
                         .inventory();
@@ -107,6 +108,12 @@ class BrokenWorkersTest {
                                 assertThat(cluster.belt("ls @workers").out).contains("node2");
                             });
             assertThat(contacted).containsExactly(MANAGER);
+            cluster.belt("volume ls --retained");
+            cluster.belt("support bundle --nodes node1,dead1 all.zip");
+            try (var zip = new ZipFile(cluster.folder().resolve("all.zip").toFile())) {
+                assertThat(zip.stream().map(each -> each.getName()))
+                        .contains("nodes/node1/node.json", "nodes/dead1/silent.txt", "doctor.txt");
+            }
         } finally {
             inventory.save(real);
         }
