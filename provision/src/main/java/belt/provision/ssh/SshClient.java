@@ -125,7 +125,8 @@ public final class SshClient {
         this.jumpHosts = plain.jumpHosts;
     }
 
-    /// A client that compresses what it sends, if the server allows it. For work that sends scripts to many machines, and few large files.
+    /// A client that compresses what it sends, if the server allows it. For work that sends scripts to many machines.
+    /// Do not send archives with it: JSch can corrupt incompressible data when the server's window is full.
     public SshClient compressing() {
         return new SshClient(this);
     }

@@ -175,6 +175,11 @@ public final class SshSession implements AutoCloseable {
                 .equals(OptionalInt.of(PROHIBITED));
     }
 
+    /// Whether it was opened by a {@link SshClient#compressing} client.
+    public boolean compresses() {
+        return session.getConfig("compression.c2s").startsWith("zlib");
+    }
+
     private OptionalInt findRefusal(String host, int port) {
         ChannelDirectTCPIP direct = null;
         try {
