@@ -345,7 +345,8 @@ public final class MembershipWiring {
                 provisioning.openCarriers(
                         cluster.inventory().machines(),
                         plan.bundleHolders(access.apis().machineNodes(plan.nodes())));
-        MachineSteps steps = machineSteps(stage, provisioning.through(carriers), lock);
+        MachineSteps steps =
+                machineSteps(stage, provisioning.through(carriers).keepingHostKeys(), lock);
         return new UpgradeRun(
                 cluster,
                 access.apis(),

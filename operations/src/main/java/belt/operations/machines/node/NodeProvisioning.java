@@ -62,6 +62,7 @@ public final class NodeProvisioning {
     private boolean hello;
     private boolean keepVersions;
     private boolean restart;
+    private boolean keepHostKeys;
     private Predicate<Machine> booted = _ -> false;
     private Optional<SystemRelease> system = Optional.empty();
     private Map<String, SystemRelease> systems = Map.of();
@@ -173,7 +174,14 @@ public final class NodeProvisioning {
         return SiteCarriers.forUpgrade(ssh.client(machines), siteOf, limits.parallel(), holders);
     }
 
-    /// For an upgrade: distributes bundles through carriers that outlast a call, and keeps host keys, because the cluster's lock may be free.
+    /// For work without the cluster's lock, during which new host keys would not reach other operators.
+    public NodeProvisioning keepingHostKeys() {
+        NodeProvisioning changed = copy();
+        changed.keepHostKeys = true;
+        return changed;
+    }
+
+    /// Distributes bundles through carriers that outlast a call.
     public NodeProvisioning through(SiteCarriers shared) {
         NodeProvisioning changed = copy();
         changed.carriers = Optional.of(shared);
@@ -194,6 +202,7 @@ public final class NodeProvisioning {
                         progress);
         copy.freshCertificates = freshCertificates;
         copy.hello = hello;
+        copy.keepHostKeys = keepHostKeys;
         copy.keepVersions = keepVersions;
         copy.restart = restart;
         copy.booted = booted;
@@ -265,7 +274,7 @@ public final class NodeProvisioning {
                                                     freshCertificates)),
                             !booted.test(machine),
                             !Nodes.isExternal(machine),
-                            carriers.isEmpty()));
+                            !keepHostKeys));
         }
 
         var byName = new HashMap<String, Machine>();
