@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The `dns` section from the cluster file to BIND, with real managers on simulated machines.
-@Tag("slow")
+@Tag("full")
 class ManagedDnsTest {
     private static final String HOST = "www.shop.test";
     private static final List<String> NODES = List.of("node1", "node2", "node3");
