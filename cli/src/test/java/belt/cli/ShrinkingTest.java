@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Removes machines while nodes are dead, never stop their tasks, or fail to start new ones.
-@Tag("slow")
+@Tag("full")
 class ShrinkingTest {
     private static final String UP = "up --accept-risk data-loss --timeout ";
 

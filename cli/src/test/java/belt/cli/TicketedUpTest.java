@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// `up` creates cloud workers with join tickets. Their machines have no SSH server.
-@Tag("slow")
+@Tag("full")
 class TicketedUpTest {
     @AutoClose private HostedCluster cluster;
 
