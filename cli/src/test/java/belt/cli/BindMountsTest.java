@@ -3,12 +3,12 @@ package belt.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import belt.agent.bind.FileUser;
+import belt.cli.fake.ServedCluster;
 import belt.client.ClaimSummary;
 import belt.client.ClusterClient;
 import belt.client.ServiceSummary;
 import belt.daemon.testkit.Await;
 import belt.daemon.testkit.FakeMachine;
-import belt.daemon.testkit.TestCluster;
 import belt.model.BindStatus;
 import belt.model.FileConflict;
 import belt.model.LocalVolume;
@@ -76,7 +76,7 @@ class BindMountsTest {
         Files.writeString(
                 file,
                 "services: {db: {image: hello, volumes: ['~/data:/data', '${HOME}/wal:/wal']}}");
-        try (ServedWorld world = ServedWorld.in(folder, 1, TestCluster.builder())) {
+        try (ServedWorld world = ServedWorld.in(folder, 1)) {
             BeltRun run = world.run();
             run.env.remove("HOME");
             String[] up = {"compose", "up", "-d", "-y", "-p", "shop"};
@@ -109,7 +109,7 @@ class BindMountsTest {
     void anEditUpdatesOnlyItsServiceAndThePreviousVersionStaysInUse() throws Exception {
         try (ServedWorld world =
                 ServedWorld.in(
-                        folder, 2, TestCluster.builder().machines(FakeMachine::keepingImages))) {
+                        folder, 2, ServedCluster.settings().machines(FakeMachine::keepingImages))) {
             world.run().belt(0, DEPLOY);
             assertThat(world.run().out + world.run().err)
                     .contains(
@@ -155,7 +155,8 @@ class BindMountsTest {
                 ServedWorld.in(
                         folder,
                         1,
-                        TestCluster.builder().machines(machine -> machine.features(List.of())))) {
+                        ServedCluster.settings()
+                                .machines(machine -> machine.features(List.of())))) {
             world.run().belt(2, DEPLOY);
             assertThat(world.run().err).contains("node1 is too old", "./site.conf", "belt upgrade");
             assertThat(world.served().nodes().api().services().list()).isEmpty();
@@ -173,7 +174,7 @@ class BindMountsTest {
                 ServedWorld.in(
                         folder,
                         1,
-                        TestCluster.builder()
+                        ServedCluster.settings()
                                 .machines(machine -> machine.keepingImages().holding(held::get)))) {
             world.run().env.put("BELT_TIMEOUT", "15s");
             world.run().belt(0, DEPLOY);
@@ -230,7 +231,7 @@ class BindMountsTest {
                 ServedWorld.in(
                         folder,
                         1,
-                        TestCluster.builder().machines(machine -> machine.holding(held::get)))) {
+                        ServedCluster.settings().machines(machine -> machine.holding(held::get)))) {
             BeltRun run = world.run();
             run.belt(0, "compose", "up", "-d", "-y", "-p", "shop");
             Files.delete(folder.resolve("data")); // this node cannot store an upload
@@ -269,7 +270,7 @@ class BindMountsTest {
     private ServedWorld storingImages() throws IOException {
         ServedWorld world =
                 ServedWorld.in(
-                        folder, 1, TestCluster.builder().machines(FakeMachine::keepingImages));
+                        folder, 1, ServedCluster.settings().machines(FakeMachine::keepingImages));
         world.run().env.put("COMPOSE_PROJECT_NAME", "shop");
         world.push(folder, "app:1", "null");
         return world;
@@ -403,7 +404,7 @@ class BindMountsTest {
                 ServedWorld.in(
                         folder,
                         2,
-                        TestCluster.builder()
+                        ServedCluster.settings()
                                 .machines(machine -> machine.keepingImages().holding(held::get)))) {
             world.push(folder, "app:1", "null");
             world.run().belt(0, "compose", "up", "-d", "-y", "-p", "shop");

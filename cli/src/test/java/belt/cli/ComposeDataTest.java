@@ -2,6 +2,7 @@ package belt.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import belt.cli.fake.ServedCluster;
 import belt.client.ClaimSummary;
 import belt.core.ClaimLabel;
 import belt.daemon.testkit.FakeMachine;
@@ -34,7 +35,7 @@ class ComposeDataTest {
     void begin() {
         world =
                 ServedWorld.in(
-                        folder, 2, TestCluster.builder().machines(FakeMachine::keepingImages));
+                        folder, 2, ServedCluster.settings().machines(FakeMachine::keepingImages));
         world.run().env.put("BELT_TIMEOUT", "20s");
         cluster = world.served().nodes();
     }

@@ -4,11 +4,11 @@ import static belt.cli.HostedCluster.words;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import belt.cli.fake.ServedCluster;
 import belt.core.Sha256;
 import belt.daemon.testkit.Await;
 import belt.daemon.testkit.FakeTask;
 import belt.daemon.testkit.FakeTasks;
-import belt.daemon.testkit.TestCluster;
 import belt.http.testkit.PrivateEngine;
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
@@ -45,7 +45,7 @@ class PipelineConsoleIT {
                 ServedWorld.in(
                         folder,
                         2,
-                        TestCluster.builder()
+                        ServedCluster.settings()
                                 .machines(machine -> {
                                     if (machine.name().equals("node2")) {
                                         machine.engineSocket(engine.socket());

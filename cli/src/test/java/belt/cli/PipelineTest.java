@@ -3,8 +3,8 @@ package belt.cli;
 import static belt.cli.HostedCluster.words;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import belt.cli.fake.ServedCluster;
 import belt.daemon.testkit.FakeTask;
-import belt.daemon.testkit.TestCluster;
 import belt.http.server.ApiHandler;
 import belt.model.FileConflict;
 import belt.model.LocalVolume;
@@ -72,7 +72,7 @@ class PipelineTest {
                 ServedWorld.in(
                         folder,
                         2,
-                        TestCluster.builder()
+                        ServedCluster.settings()
                                 .apis(this::recordDenials)
                                 .machines(machine ->
                                         machine.keepingImages()

@@ -3,9 +3,9 @@ package belt.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import belt.cli.fake.ServedCluster;
 import belt.client.JsonObject;
 import belt.daemon.testkit.FakeTask;
-import belt.daemon.testkit.TestCluster;
 import belt.http.server.ApiHandler;
 import belt.model.Service;
 import belt.model.ServiceSpec;
@@ -38,7 +38,7 @@ class RegistryDeploymentTest {
 
     @BeforeEach
     void begin() throws IOException {
-        world = ServedWorld.in(folder, 1, TestCluster.builder().apis(this::withRegistry));
+        world = ServedWorld.in(folder, 1, ServedCluster.settings().apis(this::withRegistry));
         run = world.run();
         run.env.putAll(
                 Map.of(

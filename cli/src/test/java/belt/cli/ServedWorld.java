@@ -13,7 +13,7 @@ import java.nio.file.Path;
 record ServedWorld(BeltRun run, ServedCluster served) implements AutoCloseable {
     /// @param nodes how many, with the leader
     static ServedWorld in(Path folder, int nodes) {
-        return in(folder, nodes, TestCluster.builder());
+        return in(folder, nodes, ServedCluster.settings());
     }
 
     static ServedWorld in(Path folder, int nodes, TestCluster.Builder settings) {

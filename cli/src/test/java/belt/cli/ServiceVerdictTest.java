@@ -2,6 +2,7 @@ package belt.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import belt.cli.fake.ServedCluster;
 import belt.client.ClusterOverview;
 import belt.client.ServiceSummary;
 import belt.daemon.testkit.Await;
@@ -54,7 +55,7 @@ class ServiceVerdictTest {
     @BeforeAll
     void start(@TempDir Path directory) {
         folder = directory;
-        world = ServedWorld.in(folder, 1, TestCluster.builder().clock(clock));
+        world = ServedWorld.in(folder, 1, ServedCluster.settings().clock(clock));
         run = world.run();
         run.env.put("BELT_TIMEOUT", "30s");
         cluster = world.served().nodes();

@@ -2,6 +2,7 @@ package belt.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import belt.cli.fake.ServedCluster;
 import belt.client.ClusterClient;
 import belt.client.SharedFile;
 import belt.client.TaskSummary;
@@ -12,6 +13,7 @@ import com.sun.net.httpserver.HttpServer;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -74,22 +76,40 @@ class SwarmCommandsTest {
     }
 
     @Test
-    void aRotationThatWaitsNamesTheNodeThatIsDownAndIsAnOperation() {
+    void aRotationFinishesWithoutAWorkerThatIsDown() {
         try (var world = ServedWorld.in(folder, 2)) {
             BeltRun run = world.run();
             TestCluster cluster = world.served().nodes();
             cluster.node("node2").api().membership().leave(false);
             Await.until("node2 is down", () -> !cluster.api().nodes().require("node2").ready());
 
+            run.belt(9, "swarm", "ca", "--rotate");
+            assertThat(run.err).contains("the node CA was replaced", "node2", "is down");
+            assertThat(cluster.api().cluster().inspect().rotatingCa()).isFalse();
+        }
+    }
+
+    @Test
+    void aRotationThatWaitsNamesTheManagerThatIsDownAndIsAnOperation() {
+        var settings = ServedCluster.settings().heartbeat(Duration.ofSeconds(1));
+        try (var world = ServedWorld.in(folder, 1, settings)) {
+            BeltRun run = world.run();
+            TestCluster cluster = world.served().nodes();
+            cluster.addManager();
+            cluster.addManager();
+            cluster.awaitReady();
+            cluster.node("node3").kill();
+            cluster.awaitState(cluster.node("node3"), "down");
+
             run.belt(8, "swarm", "ca", "--rotate", "--timeout", "300ms");
             assertThat(run.err)
-                    .containsPattern("the CA rotation is waiting for (node1, )?node2")
-                    .contains("belt node rm", "belt doctor node2");
+                    .containsPattern("the CA rotation is waiting for node.*3")
+                    .contains("belt node rm", "belt doctor node3");
             run.belt(0, "op", "ls", "-o", "template={{id}} {{state}}");
             assertThat(run.out).isEqualTo("ca running\n");
             run.belt(10, "op", "cancel", "ca");
 
-            run.belt(0, "node", "rm", "node2");
+            cluster.node("node3").start();
             Await.until("the rotation ends", () -> !cluster.api().cluster().inspect().rotatingCa());
             run.belt(0, "op", "ls", "-q");
             assertThat(run.out).isEmpty();

@@ -27,17 +27,13 @@ public final class ServedCluster implements AutoCloseable {
     /// @param folder the cluster's, whose operator CA signs the API's certificate; made if there is none yet
     /// @param nodes how many, with the leader
     public static ServedCluster start(Path folder, int nodes) {
-        return start(folder, nodes, TestCluster.builder());
+        return start(folder, nodes, settings());
     }
 
     /// As above, with further settings.
     public static ServedCluster start(Path folder, int nodes, TestCluster.Builder settings) {
         TestCluster cluster =
-                settings.managers(1)
-                        .addresses("127.99.0.")
-                        .operatorFolder(folder)
-                        .heartbeat(Duration.ofSeconds(5))
-                        .start();
+                settings.managers(1).addresses("127.99.0.").operatorFolder(folder).start();
         for (int number = 2; number <= nodes; number++) {
             TestNode worker = cluster.machine("node" + number, "127.98.0." + number);
             worker.start();
@@ -45,6 +41,11 @@ public final class ServedCluster implements AutoCloseable {
         }
         cluster.awaitReady();
         return new ServedCluster(cluster);
+    }
+
+    /// The default settings.
+    public static TestCluster.Builder settings() {
+        return TestCluster.builder().heartbeat(Duration.ofSeconds(5));
     }
 
     /// For `BELT_API_PORT`.
