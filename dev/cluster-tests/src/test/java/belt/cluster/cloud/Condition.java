@@ -20,6 +20,6 @@ public enum Condition {
     /// Droplets whose names start with `sim` are simulated; see {@link SimulatedDroplets}.
     SIMULATED_DROPLETS,
 
-    /// DigitalOcean takes as long to create and change droplets as the real service.
+    /// DigitalOcean takes tens of seconds to create a droplet, instead of two.
     SLOW_CLOUD
 }
