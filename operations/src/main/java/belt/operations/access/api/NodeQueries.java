@@ -34,7 +34,7 @@ public final class NodeQueries {
     /// Bounds the size of the leader's responses.
     private static final int BATCH = 500;
 
-    private static final int PARALLEL_BATCHES = 8;
+    private static final int PARALLEL_BATCHES = 2;
 
     private final Apis apis;
     private final List<Machine> machines;
@@ -79,6 +79,18 @@ public final class NodeQueries {
                     .filter(node -> node.ready() && !node.manager())
                     .ifPresent(node -> ids.put(machine.name(), node.id()));
         }
+        // Late answers from many ready nodes mean a busy leader. Connecting to each of them would
+        // cost far more than asking again.
+        int asked;
+        do {
+            asked = ids.size();
+            askForInfo(manager, ids);
+            ids.keySet().removeAll(relayed.keySet());
+        } while (ids.size() > FEW && ids.size() < asked);
+    }
+
+    private void askForInfo(Apis.Reached manager, Map<String, String> ids)
+            throws InterruptedException {
         List<Fanout.Job<Map<String, Answer<NodeInfo>>>> jobs =
                 batches(ids, NodeQuery.info()).stream()
                         .map(batch ->
