@@ -13,7 +13,7 @@ import catalog
 
 PARTLY_FAILED = 9
 NEXT_VERSION, BROKEN_VERSION = "9.0.0", "9.0.1"
-UP = "up --accept-risk cost"
+UP = "up --accept-risk cost,data-loss"
 
 CLUSTER = """cluster: site
 provider: digitalocean
