@@ -84,6 +84,11 @@ class ControllerServiceIT extends SharedCluster {
         Operator.becomes("the droplets", bed.ocean()::paid, List.of("manager1"));
         sh.await("belt ls -o name | xargs", "manager1");
 
+        // Automatic volume recovery needs the service without any group.
+        operator.file("belt.yaml", FILE.replaceAll(".*pool.*\n|, budget[^}]*", ""));
+        sh.ok("belt up -y; belt service update --force belt-autoscale");
+        assertThat(sh.ok("belt up -y 2>&1")).contains("nothing to do");
+
         operator.file("belt.yaml", FILE.replace("controller: service, ", ""));
         assertThat(sh.ok("belt up -y >&2; belt service ls -q; belt secret ls -q")).isEmpty();
     }

@@ -13,8 +13,8 @@ import belt.operations.access.api.Apis;
 import belt.operations.membership.member.NodeChanges;
 import belt.operations.up.clusterfile.ClusterFile;
 import belt.operations.up.clusterfile.Group;
-import belt.operations.up.clusterfile.GroupRules;
 import belt.operations.workspace.cluster.ClusterProviders;
+import belt.operations.workspace.cluster.Nodes;
 import belt.operations.workspace.cluster.Providers;
 import belt.operations.workspace.credential.CredentialFinder;
 import belt.operations.workspace.file.FileProblem;
@@ -53,13 +53,20 @@ final class ControllerService {
             ClusterProviders providers,
             Environment environment,
             Supplier<ControllerProgram> program,
-            GroupRules rules)
+            ClusterFile file)
             throws InterruptedException {
         this.cluster = cluster;
         this.providers = providers;
         this.environment = environment;
         var variables = new TreeMap<String, String>();
-        for (Group group : rules.groups()) {
+        // Without groups, the controller only confirms that machines are off.
+        List<ClusterFile.Machines> managed =
+                file.rules().groups().isEmpty()
+                        ? file.machines().stream()
+                                .filter(each -> !Nodes.isExternal(each.provider()))
+                                .toList()
+                        : file.rules().groups().stream().map(Group::machines).toList();
+        for (ClusterFile.Machines group : managed) {
             variables.putAll(variables(group));
         }
         this.accounts =
@@ -71,10 +78,10 @@ final class ControllerService {
     }
 
     /// What a provider reads from its environment here, with the secrets of its account.
-    private Map<String, String> variables(Group group) throws InterruptedException {
-        ProviderType type = providers.type(group.machines().provider());
+    private Map<String, String> variables(ClusterFile.Machines group) throws InterruptedException {
+        ProviderType type = providers.type(group.provider());
         var options = new HashMap<>(providers.options(type.name()));
-        options.putAll(group.machines().options());
+        options.putAll(group.options());
         providers.requireAccepted(type.name(), options);
         Credentials found =
                 new CredentialFinder(environment)
@@ -86,7 +93,7 @@ final class ControllerService {
                 || found.secrets().isEmpty() && !options.containsKey("instance-credentials")) {
             throw new BeltException.MissingCredentials(
                             FileProblem.CANNOT_RUN,
-                            group.machines().where()
+                            group.where()
                                     + ": the controller on a manager needs a built-in provider, with credentials from an account or the environment")
                     .withDetail(
                             "alternatively, omit the key controller and run belt cluster autoscale on this host")

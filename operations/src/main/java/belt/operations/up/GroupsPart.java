@@ -21,7 +21,7 @@ public record GroupsPart(
     /// Looks up the credentials that a controller needs.
     @FunctionalInterface
     interface Controllers {
-        ControllerService of(GroupRules rules) throws InterruptedException;
+        ControllerService of(ClusterFile file) throws InterruptedException;
     }
 
     /// The file with the machines that its groups have now, or must have.
@@ -49,7 +49,7 @@ public record GroupsPart(
         }
         var steps = new ArrayList<>(stored(rules, cluster));
         if (rules.service()) {
-            var service = controllers.of(rules);
+            var service = controllers.of(file);
             List<String> lacking = service.lacking(file, now);
             if (!lacking.isEmpty() || !service.isCurrent(now)) {
                 steps.add(new UpStep.RunController(service, lacking));

@@ -299,13 +299,13 @@ public final class UpWiring {
                         context.cluster().access(),
                         (provider, request) ->
                                 machines.creator(Progress.NONE).plan(provider, request)),
-                rules ->
+                file ->
                         new ControllerService(
                                 context.cluster(),
                                 workspace.providers(),
                                 context.environment(),
                                 this::controllerProgram,
-                                rules));
+                                file));
     }
 
     private ControllerProgram controllerProgram() {

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -77,11 +78,11 @@ final class GroupKeys {
     }
 
     static GroupRules rules(YamlNode root, @Nullable YamlNode settings, List<Group> groups) {
-        if (groups.isEmpty()) {
-            if (settings != null) {
-                throw settings.bad(YamlProblem.BAD_VALUE, "no group of machines has min or max");
-            }
-            return GroupRules.NONE;
+        // Automatic volume recovery needs the controller even without groups.
+        if (groups.isEmpty()
+                && settings != null
+                && !settings.entries(SETTINGS).keySet().equals(Set.of("controller"))) {
+            throw settings.bad(YamlProblem.BAD_VALUE, "no group of machines has min or max");
         }
         Map<String, YamlNode> keys = settings == null ? Map.of() : settings.entries(SETTINGS);
         Optional<Group> paid =

@@ -39,6 +39,9 @@ public record GroupRules(
 
     /// The form that the cluster stores. Times are whole seconds, which is all that older managers can store.
     public GroupPolicy toPolicy() {
+        if (groups.isEmpty()) {
+            return GroupPolicy.NONE;
+        }
         return new GroupPolicy(
                 groups.stream().map(Group::toPolicy).toList(),
                 service ? GroupPolicy.Controller.SERVICE : GroupPolicy.Controller.FOREGROUND,

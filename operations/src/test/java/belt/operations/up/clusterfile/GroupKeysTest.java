@@ -32,6 +32,14 @@ class GroupKeysTest {
     }
 
     @Test
+    void theControllerCanRunWithoutGroups() {
+        GroupRules rules =
+                file("{name: w}", "provider: aws\nautoscale: {controller: service}").rules();
+        assertThat(rules.service()).isTrue();
+        assertThat(rules.toPolicy()).isEqualTo(GroupPolicy.NONE);
+    }
+
+    @Test
     void theClusterStoresAllThatTheFileSays() {
         GroupRules rules =
                 file(
