@@ -83,7 +83,8 @@ class DeadNodeTest {
                 new Action.PutClaim(claim, 0),
                 new Action.PutResource(BackupStatus.KIND.encode("shop_data", status), 0));
         Files.writeString(cluster.folder().resolve("compose.yaml"), FILE);
-        cluster.belt("stack deploy --resolve-image never shop");
+        assertThat(cluster.belt("stack deploy --resolve-image never shop").err)
+                .contains("shop_data will not be recovered automatically");
     }
 
     private static void recoversFromTheLeader(HostedCluster cluster, String leader)

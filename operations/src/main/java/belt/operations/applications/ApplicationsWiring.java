@@ -9,6 +9,7 @@ import belt.operations.applications.deploy.Deployer;
 import belt.operations.applications.deploy.DeploymentPorts;
 import belt.operations.applications.deploy.DeploymentWait;
 import belt.operations.applications.deploy.PortRules;
+import belt.operations.applications.deploy.RecoveryCheck;
 import belt.operations.applications.image.ImageBuilds;
 import belt.operations.applications.image.ImageDelivery;
 import belt.operations.applications.image.ImageInspector;
@@ -78,6 +79,7 @@ public final class ApplicationsWiring {
 
     public Deployer deployer(ImageLogins logins) {
         return new Deployer(
+                recoveryCheck(),
                 access.apis(),
                 context.out(),
                 context.access(),
@@ -145,5 +147,9 @@ public final class ApplicationsWiring {
     public DeployedProject project(String name) {
         return new DeployedProject(
                 name, access.apis(), access.polling(), convergence(), context.out());
+    }
+
+    public RecoveryCheck recoveryCheck() {
+        return new RecoveryCheck(access.apis(), context.environment().clock(), context.out());
     }
 }

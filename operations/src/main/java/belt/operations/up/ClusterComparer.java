@@ -42,7 +42,7 @@ public record ClusterComparer(
             every.add(new UpStep.ConfigureProxy(file.proxy()));
         }
         if (whole) {
-            every.addAll(groups.steps(file, all));
+            every.addAll(groups.steps(file, all, compose.definedServices()));
             every.addAll(alerts.steps(file, all));
             dns.addTo(every, file, all);
         }

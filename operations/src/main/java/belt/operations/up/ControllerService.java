@@ -24,6 +24,7 @@ import belt.provider.Credentials;
 import belt.provider.Machine;
 import belt.provider.ProviderOption;
 import belt.provider.ProviderType;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -47,25 +48,29 @@ final class ControllerService {
     private final ControllerProgram program;
     private final Secret accounts;
 
+    /// @param recovers whether a volume has automatic recovery, which needs the providers of all machines
     /// @throws BeltException.MissingCredentials if a group's provider has none that can be passed on
     ControllerService(
             ClusterState cluster,
             ClusterProviders providers,
             Environment environment,
             Supplier<ControllerProgram> program,
-            ClusterFile file)
+            ClusterFile file,
+            boolean recovers)
             throws InterruptedException {
         this.cluster = cluster;
         this.providers = providers;
         this.environment = environment;
         var variables = new TreeMap<String, String>();
-        // Without groups, the controller only confirms that machines are off.
         List<ClusterFile.Machines> managed =
-                file.rules().groups().isEmpty()
-                        ? file.machines().stream()
-                                .filter(each -> !Nodes.isExternal(each.provider()))
-                                .toList()
-                        : file.rules().groups().stream().map(Group::machines).toList();
+                new ArrayList<>(file.rules().groups().stream().map(Group::machines).toList());
+        if (recovers || managed.isEmpty()) {
+            managed.addAll(
+                    0,
+                    file.machines().stream()
+                            .filter(each -> !Nodes.isExternal(each.provider()))
+                            .toList());
+        }
         for (ClusterFile.Machines group : managed) {
             variables.putAll(variables(group));
         }

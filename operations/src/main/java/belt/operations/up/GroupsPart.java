@@ -1,5 +1,6 @@
 package belt.operations.up;
 
+import belt.model.ServiceSpec;
 import belt.model.group.GroupLabels;
 import belt.model.state.GroupPolicy;
 import belt.model.state.GroupStatus;
@@ -10,9 +11,11 @@ import belt.operations.up.clusterfile.GroupRules;
 import belt.operations.workspace.cluster.MachineListing;
 import belt.provider.Machine;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// The part of `belt up` for groups that heal and scale.
 public record GroupsPart(
@@ -21,7 +24,7 @@ public record GroupsPart(
     /// Looks up the credentials that a controller needs.
     @FunctionalInterface
     interface Controllers {
-        ControllerService of(ClusterFile file) throws InterruptedException;
+        ControllerService of(ClusterFile file, boolean recovers) throws InterruptedException;
     }
 
     /// The file with the machines that its groups have now, or must have.
@@ -36,7 +39,8 @@ public record GroupsPart(
                                 .collect(Collectors.toSet()));
     }
 
-    List<UpStep> steps(ClusterFile file, CurrentState now) throws InterruptedException {
+    List<UpStep> steps(ClusterFile file, CurrentState now, Collection<ServiceSpec> defined)
+            throws InterruptedException {
         GroupRules rules = file.rules();
         Optional<StoredGroups> cluster =
                 now.nodes().isEmpty()
@@ -49,7 +53,13 @@ public record GroupsPart(
         }
         var steps = new ArrayList<>(stored(rules, cluster));
         if (rules.service()) {
-            var service = controllers.of(file);
+            boolean recovers =
+                    Stream.concat(
+                                    defined.stream(),
+                                    now.services().values().stream()
+                                            .map(CurrentState.PresentService::live))
+                            .anyMatch(spec -> spec.settings().recovery().isPresent());
+            var service = controllers.of(file, recovers);
             List<String> lacking = service.lacking(file, now);
             if (!lacking.isEmpty() || !service.isCurrent(now)) {
                 steps.add(new UpStep.RunController(service, lacking));

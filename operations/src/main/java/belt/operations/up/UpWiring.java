@@ -61,6 +61,11 @@ public final class UpWiring {
         new BuildCheck(machines.creator(Progress.NONE), context.out()).check(plan);
         new NetworkRoomCheck(access.apis(), context.out()).check(file, plan);
         new TaskLimitCheck(workspace.providers(), context.out()).check(file, plan);
+        if (!file.rules().service()) {
+            applications
+                    .recoveryCheck()
+                    .checkWithoutService(compose.definedServices(), plan.nodes());
+        }
         return applications
                 .deployer(compose.logins())
                 .check(plan.servicePlans(), compose.definedServices(), plan.nodes());
@@ -299,13 +304,14 @@ public final class UpWiring {
                         context.cluster().access(),
                         (provider, request) ->
                                 machines.creator(Progress.NONE).plan(provider, request)),
-                file ->
+                (file, recovers) ->
                         new ControllerService(
                                 context.cluster(),
                                 workspace.providers(),
                                 context.environment(),
                                 this::controllerProgram,
-                                file));
+                                file,
+                                recovers));
     }
 
     private ControllerProgram controllerProgram() {

@@ -9,7 +9,7 @@ import belt.core.BeltException;
 import belt.model.group.GroupLabels;
 import belt.operations.access.AccessWiring;
 import belt.operations.data.DataWiring;
-import belt.operations.data.volume.PowerCheck;
+import belt.operations.data.volume.PowerWatch;
 import belt.operations.machines.MachinesWiring;
 import belt.operations.machines.machine.StoredGroups;
 import belt.operations.up.UpWiring;
@@ -50,7 +50,7 @@ final class Autoscale implements Command {
                 .run(() -> {
                     if (rules.groups().isEmpty()
                             && call.io().variable(GroupLabels.OWN_NODE).isEmpty()
-                            && PowerCheck.watchedVolumes(call.apis().manager().client())
+                            && PowerWatch.watchedVolumes(call.apis().manager().client())
                                     .isEmpty()) {
                         throw new BeltException.NotFound(
                                         FileProblem.NO_GROUPS,
@@ -80,7 +80,9 @@ final class Autoscale implements Command {
                     Thread power =
                             Thread.ofVirtual()
                                     .name("power-check")
-                                    .start(new DataWiring(context).powerCheck()::watch);
+                                    .start(
+                                            new PowerWatch(new DataWiring(context).powerCheck())
+                                                    ::watch);
                     try (var _ = call.interrupts().during(call.again())) {
                         controller.run(LockedRun.toPlan(call, context, "cluster autoscale"));
                     } finally {

@@ -283,7 +283,10 @@ final class UpRounds {
                             Risk.COST);
         }
         for (UpStep step : steps) {
-            if (step instanceof UpStep.SetGroups(var rules, var same) && rules.service() && !same) {
+            if (step instanceof UpStep.SetGroups(var rules, var same)
+                    && rules.service()
+                    && !rules.groups().isEmpty()
+                    && !same) {
                 call.prompt()
                         .confirm(
                                 "Allow "

@@ -2,11 +2,18 @@ package belt.control.health;
 
 import belt.control.recovery.AutomaticRecovery;
 import belt.control.recovery.NodeData;
+import belt.model.Availability;
+import belt.model.Node;
+import belt.model.Role;
 import belt.model.TypedResource;
 import belt.model.VolumeClaim;
+import belt.model.backup.PowerCoverage;
 import belt.model.backup.VolumeRecovery;
 import belt.model.backup.VolumeSnapshot;
+import belt.model.group.GroupLabels;
 import belt.model.health.ProblemKind;
+import belt.model.placement.Candidate;
+import belt.model.placement.Requirements;
 import belt.model.state.GroupStatus;
 import belt.store.View;
 import java.time.Duration;
@@ -18,6 +25,8 @@ import java.util.function.Consumer;
 
 /// The conditions of automatic volume recovery: what one has lost, and what prevents one.
 record RecoveryRules(View view, Instant now, Consumer<Condition> found) {
+    private static final String NO_TARGET = "no other node can run its services";
+
     void check() {
         view.resources(VolumeRecovery.KIND).stream()
                 .map(VolumeRecovery.KIND::decode)
@@ -66,7 +75,7 @@ record RecoveryRules(View view, Instant now, Consumer<Condition> found) {
         List<String> volumes = recovery.group().volumes();
         String node = recovery.data().hostname();
         boolean down = recovery.data().isDown();
-        (down ? findCause(recovery) : recovery.findDataObstacle().or(this::findAbsentAutoscaler))
+        (down ? findCause(recovery) : forecastObstacle(recovery))
                 .ifPresent(reason ->
                         found.accept(
                                 Condition.of(
@@ -87,6 +96,48 @@ record RecoveryRules(View view, Instant now, Consumer<Condition> found) {
                                                         : Condition.SLOW)));
     }
 
+    /// What would prevent the recovery if the healthy node lost power now.
+    private Optional<String> forecastObstacle(AutomaticRecovery recovery) {
+        Node node = recovery.data().node();
+        if (node.role() == Role.MANAGER && view.managers().size() < 3) {
+            return Optional.of(
+                    "the cluster has fewer than three managers, and would lose its quorum");
+        }
+        return recovery.findDataObstacle()
+                .or(this::findAbsentAutoscaler)
+                .or(() ->
+                        view.find(PowerCoverage.KIND, PowerCoverage.NAME)
+                                .filter(coverage -> coverage.unknown().contains(node.id().value()))
+                                .map(_ ->
+                                        "the autoscaler cannot get the machine's power state from its provider"))
+                .or(() -> findStrandedAutoscaler(node))
+                .or(() -> Optional.of(NO_TARGET).filter(_ -> !fitsElsewhere(recovery)));
+    }
+
+    private Optional<String> findStrandedAutoscaler(Node node) {
+        return view.serviceByName(GroupLabels.SERVICE)
+                .filter(_ ->
+                        view.managers().stream()
+                                .noneMatch(other ->
+                                        !other.id().equals(node.id())
+                                                && other.spec().availability()
+                                                        == Availability.ACTIVE
+                                                && other.spec()
+                                                        .labels()
+                                                        .containsKey(GroupLabels.PROGRAM)))
+                .map(_ -> "no other manager can run the autoscaler");
+    }
+
+    /// Ignores free capacity, which changes all the time and is costly to compute.
+    private boolean fitsElsewhere(AutomaticRecovery recovery) {
+        List<Requirements> needs =
+                recovery.group().services().stream().map(Requirements::of).toList();
+        return view.nodes().stream()
+                .filter(node -> !node.id().equals(recovery.data().node().id()))
+                .map(Candidate::of)
+                .anyMatch(node -> needs.stream().allMatch(each -> each.permits(node)));
+    }
+
     private Optional<String> findCause(AutomaticRecovery recovery) {
         Optional<VolumeRecovery> attempt = recovery.findAttempt().map(TypedResource::value);
         if (attempt.filter(each -> each.state() == VolumeRecovery.State.FETCHING).isPresent()) {
@@ -100,7 +151,7 @@ record RecoveryRules(View view, Instant now, Consumer<Condition> found) {
                         recovery.isConfirmedOff()
                                 ? attempt.map(VolumeRecovery::error)
                                         .or(() ->
-                                                Optional.of("no other node can run its services")
+                                                Optional.of(NO_TARGET)
                                                         .filter(_ -> recovery.targets().isEmpty()))
                                 : Optional.of(
                                         findAbsentAutoscaler()

@@ -15,11 +15,13 @@ import belt.model.StoredResource;
 import belt.model.TaskState;
 import belt.model.VolumeClaim;
 import belt.model.VolumeIdentity;
+import belt.model.backup.PowerCoverage;
 import belt.model.backup.PowerOff;
 import belt.model.backup.VolumeRecovery;
 import belt.model.health.ClusterProblem;
 import belt.model.health.ProblemKind;
 import belt.model.setting.RecoveryPolicy;
+import belt.model.state.GroupStatus;
 import belt.store.Action;
 import java.time.Duration;
 import java.time.Instant;
@@ -130,6 +132,25 @@ class RecoveryRulesTest {
     void aNodeThatIsOnlyDownKeepsItsVolumes() {
         cluster.down(holder);
         assertBlocked("confirms that a machine is off");
+    }
+
+    @Test
+    void whatWouldPreventARecoveryIsReportedBeforeTheFailure() {
+        assertBlocked("is not running");
+        world.put(
+                GroupStatus.KIND,
+                GroupStatus.NAME,
+                GroupStatus.NONE.at(cluster.clock.instant().plus(Duration.ofDays(1))));
+        world.put(
+                PowerCoverage.KIND, PowerCoverage.NAME, new PowerCoverage(List.of(holder.value())));
+        assertBlocked("cannot get the machine's power state");
+        world.put(PowerCoverage.KIND, PowerCoverage.NAME, new PowerCoverage(List.of()));
+        world.pass(300);
+        assertThat(messages(ProblemKind.RECOVERY_BLOCKED)).isEmpty();
+        cluster.create(
+                Specs.mounting("pinned", Map.of(), List.of("data"))
+                        .withConstraints(List.of("node.hostname==w2")));
+        assertBlocked("if w2 failed: no other node");
     }
 
     @Test

@@ -6,6 +6,7 @@ import belt.model.NodeVolumes;
 import belt.model.PortUse;
 import belt.model.ResourceType;
 import belt.model.backup.BackupStatus;
+import belt.model.backup.PowerCoverage;
 import belt.model.backup.PowerOff;
 import belt.model.backup.RepositoryRequest;
 import belt.model.backup.SnapshotPage;
@@ -52,6 +53,7 @@ public final class ResourceTypes {
                     RepositoryRequest.KIND,
                     RootSuccession.KIND,
                     SnapshotPage.KIND,
+                    PowerCoverage.KIND,
                     PowerOff.KIND,
                     VolumeRecovery.KIND,
                     StackReleases.KIND);

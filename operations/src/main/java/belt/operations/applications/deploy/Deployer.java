@@ -26,6 +26,7 @@ public final class Deployer {
         public static final Nodes UNCHANGED = new Nodes(true, false, 0);
     }
 
+    private final RecoveryCheck recovery;
     private final Apis apis;
     private final Reporter out;
     private final Access access;
@@ -34,6 +35,7 @@ public final class Deployer {
     private final Supplier<Adopter> adopter;
 
     public Deployer(
+            RecoveryCheck recovery,
             Apis apis,
             Reporter out,
             Access access,
@@ -41,6 +43,7 @@ public final class Deployer {
             Supplier<StackRun> runs,
             Supplier<Adopter> adopter) {
         this.adopter = adopter;
+        this.recovery = recovery;
         this.apis = apis;
         this.out = out;
         this.access = access;
@@ -55,6 +58,7 @@ public final class Deployer {
 
     public Deployment check(StackPlan plan, Collection<ServiceSpec> defined)
             throws InterruptedException {
+        recovery.check(defined);
         return check(List.of(plan), defined, Nodes.UNCHANGED);
     }
 

@@ -4,6 +4,7 @@ import belt.client.NodeSummary;
 import belt.core.BeltException;
 import belt.model.NodeOperations;
 import belt.model.NodeSettings;
+import belt.model.group.GroupLabels;
 import belt.operations.Progress;
 import belt.operations.access.api.Apis;
 import belt.operations.access.api.MachineNodes;
@@ -93,8 +94,10 @@ public final class NodeReplacement {
             throws InterruptedException {
         inheritEngine(old, next);
         progress.expect(2);
+        // The new machine has no copy of the autoscaler until belt up installs one.
         NodeSettings place =
                 old.spec()
+                        .withoutLabel(GroupLabels.PROGRAM)
                         .changeOperations(state -> state.withPredecessor(old.hostname()))
                         .settings();
         // Any write to a dead node cancels the restore that an interrupted command has requested.
