@@ -114,7 +114,8 @@ public final class Agent implements AutoCloseable {
                 new StandbyLinks(
                         around.connector(),
                         around.timer(),
-                        new SplittableRandom(around.random().nextLong()));
+                        new SplittableRandom(around.random().nextLong()),
+                        this::send);
         this.session =
                 new Session(
                         standby,
@@ -146,6 +147,11 @@ public final class Agent implements AutoCloseable {
     /// Whether a session is open.
     public boolean connected() {
         return session.connected();
+    }
+
+    /// As {@link Connector#pollRejection}.
+    public boolean pollRejection() {
+        return standby.pollRejection();
     }
 
     /// The managers as last reported.

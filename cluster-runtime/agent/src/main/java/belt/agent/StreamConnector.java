@@ -37,6 +37,7 @@ public final class StreamConnector implements Connector {
     private final Supplier<NodeIdentity> identity;
     private final InstantSource clock;
     private final String site;
+    private final AtomicBoolean rejected = new AtomicBoolean();
 
     /// @param client shared by all sessions of a process
     /// @param identity the client certificate, read at every attempt
@@ -65,6 +66,11 @@ public final class StreamConnector implements Connector {
                 .start(() -> connectNow(manager, timeout, new Once(listener)));
     }
 
+    @Override
+    public boolean pollRejection() {
+        return rejected.getAndSet(false);
+    }
+
     private void connectNow(ManagerAddress manager, Duration timeout, Once listener) {
         try {
             DialOptions dialOptions =
@@ -72,6 +78,9 @@ public final class StreamConnector implements Connector {
                             .within(timeout, TCP_TIMEOUT);
             client.connect(dialOptions, new Frames(listener));
         } catch (BeltException e) {
+            if (!(e instanceof BeltException.Unreachable)) {
+                rejected.set(true);
+            }
             listener.closed(e.code().id() + ": " + e.getMessage());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -149,6 +149,7 @@ public sealed interface SessionMessage extends Message {
     record SpotNotice(String action, @Nullable Instant at) implements SessionMessage {}
 
     /// ↓ Asks for an idle stream to each of these managers, on which the next session can begin without a handshake.
+    /// ↑ The node returns the message once all of them are open.
     ///
     /// @param within each is opened at a random moment of this time
     record Standby(List<ManagerAddress> managers, Duration within) implements SessionMessage {

@@ -34,6 +34,15 @@ public final class SessionClient {
         }
     }
 
+    /// How many nodes of a large cluster are still connecting to the managers. Zero if the leader does not say.
+    public long connecting() {
+        try {
+            return api.getObject("/belt/v1/sessions/missing").number("Connecting");
+        } catch (BeltException.NotFound | BeltException.MissingCredentials _) {
+            return 0;
+        }
+    }
+
     /// Asks any number of questions in consecutive batches, and returns the answers under the keys of their questions.
     public <K, T> Map<K, Answer<T>> ask(Map<K, Question<T>> questions, Duration timeout) {
         var all = new ArrayList<>(questions.entrySet());

@@ -16,6 +16,7 @@ final class Heartbeat {
     private final InstantSource clock;
     private long heardNanos;
     private long dueNanos;
+    private long busyUntilNanos;
     private long arrived;
     private boolean delivered;
     private Duration period = Duration.ofSeconds(5);
@@ -25,6 +26,7 @@ final class Heartbeat {
         this.clock = clock;
         this.heardNanos = nanos.getAsLong();
         this.dueNanos = heardNanos;
+        this.busyUntilNanos = heardNanos;
     }
 
     void heard() {
@@ -64,7 +66,13 @@ final class Heartbeat {
         heardNanos += Math.min(late, now - heardNanos);
     }
 
+    /// Tolerates silence for this long: a new leader is still receiving the other nodes.
+    void expectBusy(Duration time) {
+        busyUntilNanos = nanos.getAsLong() + time.toNanos();
+    }
+
     boolean isDead() {
-        return nanos.getAsLong() - heardNanos > period.toNanos() * SILENT_PERIODS;
+        return nanos.getAsLong() - busyUntilNanos >= 0
+                && nanos.getAsLong() - heardNanos > period.toNanos() * SILENT_PERIODS;
     }
 }

@@ -21,6 +21,9 @@ final class ReconnectPolicy {
     private int redirects;
     private boolean justLost;
 
+    /// The leader's estimate of the time that all nodes need to connect to one manager; zero in a small cluster.
+    private Duration crowdTime = Duration.ZERO;
+
     /// How an attempt to connect ended.
     ///
     /// @param heard whether the manager sent anything
@@ -36,8 +39,30 @@ final class ReconnectPolicy {
     }
 
     /// The pause before a node that stays with a manager greets it again.
-    Duration beforeGreeting() {
-        return pauses.greetAgain();
+    Duration beforeGreeting(int greetings) {
+        return pauses.greetAgain().plus(upTo(crowdTime.multipliedBy(greetings - 1L).dividedBy(8)));
+    }
+
+    void expectCrowd(Duration time) {
+        crowdTime = time;
+    }
+
+    /// The additional time for the reply to a greeting, which may be queued behind those of all other nodes.
+    Duration queueTime(ManagerAddress manager) {
+        return crowdTime.multipliedBy(managers.isPreferred(manager) ? 4 : 2);
+    }
+
+    /// The pause after the leader has stepped down. Thousands of greetings at once would make the election fail.
+    Duration afterHandover() {
+        return crowdTime.isPositive()
+                ? pauses.election().plus(upTo(crowdTime.dividedBy(2)))
+                : Duration.ZERO;
+    }
+
+    private Duration upTo(Duration limit) {
+        return limit.isPositive()
+                ? Duration.ofNanos(random.nextLong(limit.toNanos()))
+                : Duration.ZERO;
     }
 
     /// A manager accepted the session.

@@ -38,6 +38,7 @@ public final class Session implements AutoCloseable {
     private final ReconnectPolicy policy;
     private final StatusBatch pending = new StatusBatch();
     private @Nullable Attempt current;
+    private @Nullable ManagerAddress lastLeader;
     private boolean started;
     private boolean closed;
 
@@ -146,6 +147,9 @@ public final class Session implements AutoCloseable {
         lock.lock();
         try {
             dropped = current;
+            if (dropped != null && dropped.welcomed) {
+                managers.prefer(dropped.manager);
+            }
         } finally {
             lock.unlock();
         }
@@ -231,6 +235,8 @@ public final class Session implements AutoCloseable {
         private @Nullable Link link;
         private boolean heard;
         private int greetings;
+        private boolean awaitsReply;
+        private boolean steppedDown;
         private boolean timedOut;
         private boolean welcomed;
         private final Heartbeat liveness = new Heartbeat(System::nanoTime, InstantSource.system());
@@ -256,7 +262,10 @@ public final class Session implements AutoCloseable {
             if (beat != null) {
                 beat.cancel();
             }
-            beat = timer.after(limit, this::giveUp);
+            beat =
+                    timer.after(
+                            link == null ? limit : limit.plus(policy.queueTime(manager)),
+                            this::giveUp);
         }
 
         private void giveUp() {
@@ -291,6 +300,7 @@ public final class Session implements AutoCloseable {
                 wanted = isCurrent();
                 if (wanted) {
                     link = opened;
+                    awaitsReply = true;
                     if (greetings++ == 0) { // the queue may have taken nearly all of the time
                         restartTimeout();
                     }
@@ -316,6 +326,9 @@ public final class Session implements AutoCloseable {
                 liveness.heard();
                 heard = true;
                 managers.answered(manager);
+                if (message instanceof SessionMessage.Standby order) {
+                    policy.expectCrowd(order.within());
+                }
             } finally {
                 lock.unlock();
             }
@@ -339,6 +352,10 @@ public final class Session implements AutoCloseable {
             try {
                 welcomed = true;
                 policy.welcomed();
+                if (!manager.equals(lastLeader)) {
+                    liveness.expectBusy(policy.queueTime(manager));
+                }
+                lastLeader = manager;
                 liveness.adopt(welcome.heartbeat());
                 plan();
                 if (!pending.isEmpty()) {
@@ -370,10 +387,12 @@ public final class Session implements AutoCloseable {
             boolean atOnce;
             lock.lock();
             try {
+                awaitsReply = false;
+                steppedDown = welcomed;
                 Link open = link;
                 if (open != null && !welcomed && policy.staysFor(redirect, manager, greetings)) {
                     restartTimeout();
-                    timer.after(policy.beforeGreeting(), () -> greet(open));
+                    timer.after(policy.beforeGreeting(greetings), () -> greet(open));
                     return;
                 }
                 atOnce = policy.follow(redirect);
@@ -461,6 +480,12 @@ public final class Session implements AutoCloseable {
                                 new ReconnectPolicy.Outcome(
                                         manager, heard, welcomed, timedOut ? limit : Duration.ZERO),
                                 again);
+                if (steppedDown) {
+                    pause = pause.plus(policy.afterHandover());
+                }
+                if (!welcomed && !awaitsReply && connector.takeBack(this)) {
+                    link = null;
+                }
             } finally {
                 lock.unlock();
             }

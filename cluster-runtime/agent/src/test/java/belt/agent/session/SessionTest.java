@@ -263,6 +263,60 @@ class SessionTest {
     }
 
     @Test
+    void aSlowLeaderChangeInALargeClusterCostsOneHandshakeWithEachManager() {
+        var all = List.of(FakeManagers.manager(2), FakeManagers.manager(1));
+        var dialed = new ArrayList<ManagerAddress>();
+        Connector queued =
+                (manager, timeout, listener) -> {
+                    dialed.add(manager);
+                    timer.after(
+                            Duration.ofSeconds(dialed.size() == 1 ? 0 : 100),
+                            () -> managers.connect(manager, timeout, listener));
+                };
+        var links = new StandbyLinks(queued, timer, new Random(1), _ -> {});
+        var node =
+                new Session(
+                        links, timer, host, all.reversed(), new Random(1), ReconnectPauses.DEFAULT);
+        welcomeAll();
+        node.start();
+        timer.pass(Duration.ofSeconds(1));
+        var order = new SessionMessage.Standby(List.of(all.getFirst()), Duration.ofSeconds(24));
+        managers.latest().say(order);
+        links.keep(order);
+
+        var elected = new AtomicBoolean();
+        timer.after(Duration.ofMinutes(4), () -> elected.set(true));
+        managers.answer =
+                (stream, message) -> {
+                    if (!elected.get() || !stream.manager.equals(all.getFirst())) {
+                        stream.say(new SessionMessage.Redirect(elected.get() ? all : List.of()));
+                    } else if (message instanceof SessionMessage.Hello) {
+                        timer.after(Duration.ofSeconds(40), () -> stream.say(welcome()));
+                    }
+                };
+        managers.latest().say(new SessionMessage.Redirect(List.of()));
+        for (int seconds = 0; seconds < 330 && !node.connected(); seconds++) {
+            timer.pass(Duration.ofSeconds(1));
+        }
+
+        assertThat(node.connected()).isTrue();
+        assertThat(dialed.subList(1, dialed.size())).containsExactlyInAnyOrderElementsOf(all);
+    }
+
+    @Test
+    void reconnectsStraightToTheLeader() {
+        welcomeAll();
+        session.start();
+        for (int i = 0; i < 4; i++) {
+            session.reconnect("new certificate");
+            timer.pass(Duration.ofSeconds(1));
+        }
+        assertThat(managers.streams)
+                .hasSize(5)
+                .allMatch(each -> each.manager.equals(FakeManagers.manager(1)));
+    }
+
+    @Test
     void comesBackAfterALossAndGreetsAnew() {
         welcomeAll();
         session.start();

@@ -20,7 +20,9 @@ class StandbyLinksTest {
 
     private final FakeManagers managers = new FakeManagers();
     private final FakeTimer timer = new FakeTimer();
-    private final StandbyLinks standby = new StandbyLinks(managers, timer, new Random(31));
+    private final List<Message> reports = new ArrayList<>();
+    private final StandbyLinks standby =
+            new StandbyLinks(managers, timer, new Random(31), reports::add);
     private final List<String> events = new ArrayList<>();
     private final LinkListener session =
             new LinkListener() {
@@ -50,6 +52,23 @@ class StandbyLinksTest {
 
     private void later() {
         timer.pass(WITHIN.plus(StandbyLinks.MIN_PAUSE));
+    }
+
+    @Test
+    void anOrderIsConfirmedOnceAllItsStreamsAreOpen() {
+        reports.clear();
+        var order = new SessionMessage.Standby(List.of(FOLLOWER, FakeManagers.manager(3)), WITHIN);
+        standby.keep(order);
+        assertThat(reports).isEmpty();
+        later();
+        assertThat(reports).containsExactly(order);
+    }
+
+    @Test
+    void aStreamOfAFormerCertificateIsNotTakenBack() {
+        standby.connect(FOLLOWER, WITHIN, session);
+        standby.clear();
+        assertThat(standby.takeBack(session)).isFalse();
     }
 
     @Test

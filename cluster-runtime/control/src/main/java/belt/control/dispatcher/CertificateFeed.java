@@ -14,7 +14,9 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.SequencedMap;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -30,11 +32,14 @@ final class CertificateFeed {
 
     static final Duration PAUSE = Duration.ofMillis(400);
 
+    /// The maximum number of nodes that were told and have not followed yet, so that a slow cluster sets the pace.
+    static final int MAX_PENDING = 2 * BATCH;
+
     /// A node that has not followed by then is told again.
     static final Duration REPEAT = Duration.ofSeconds(15);
 
     private final Store store;
-    private final Map<NodeId, Long> dueNanos = new LinkedHashMap<>();
+    private final SequencedMap<NodeId, Long> dueNanos = new LinkedHashMap<>();
     private @Nullable Cluster cluster;
     private @Nullable ClusterTls tls;
     private long nextBatchNanos;
@@ -115,18 +120,23 @@ final class CertificateFeed {
         if (dueNanos.isEmpty() || nowNanos - nextBatchNanos < 0) {
             return;
         }
-        int told = 0;
-        for (var each : dueNanos.entrySet()) {
-            Session session = sessions.get(each.getKey());
-            if (session == null || nowNanos - each.getValue() < 0) {
-                continue;
-            }
-            message(each.getKey()).ifPresent(session.link::send);
-            each.setValue(nowNanos + REPEAT.toNanos());
-            if (++told == BATCH) {
-                nextBatchNanos = nowNanos + PAUSE.toNanos();
-                return;
-            }
+        long pending = dueNanos.values().stream().filter(due -> nowNanos - due < 0).count();
+        long room = Math.clamp(MAX_PENDING - pending, 0, BATCH);
+        List<Session> next =
+                dueNanos.entrySet().stream()
+                        .filter(each -> nowNanos - each.getValue() >= 0)
+                        .map(each -> sessions.get(each.getKey()))
+                        .filter(Objects::nonNull)
+                        .limit(room)
+                        .toList();
+        for (Session session : next) {
+            NodeId id = session.link.nodeId();
+            message(id).ifPresent(session.link::send);
+            // Nodes that never follow must not keep the others waiting.
+            dueNanos.putLast(id, nowNanos + REPEAT.toNanos());
+        }
+        if (next.size() == room) {
+            nextBatchNanos = nowNanos + PAUSE.toNanos();
         }
     }
 

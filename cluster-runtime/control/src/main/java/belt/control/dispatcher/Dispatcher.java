@@ -38,6 +38,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -84,6 +85,7 @@ public final class Dispatcher implements AutoCloseable {
     private final Watch watch;
     private volatile boolean closed;
     private volatile int sessionCount;
+    private volatile int connectingCount;
     private volatile SessionMessage.HeartbeatReply heartbeatReply;
 
     public Dispatcher(
@@ -122,6 +124,13 @@ public final class Dispatcher implements AutoCloseable {
     /// @param slowness lengthens a time by as much as the managers are slow
     public void follow(UnaryOperator<Duration> slowness) {
         liveness.follow(slowness);
+    }
+
+    /// Lets a new leader recognise a dead manager early; called before {@link #start}.
+    ///
+    /// @param unreachable whether a manager does not respond in the Raft group
+    public void watchManagers(Predicate<NodeId> unreachable) {
+        liveness.watchManagers(unreachable);
     }
 
     /// Starts the dispatcher. Known nodes have a grace period from now on to connect.
@@ -166,6 +175,11 @@ public final class Dispatcher implements AutoCloseable {
     /// How many nodes have a session.
     public int sessionCount() {
         return sessionCount;
+    }
+
+    /// How many nodes of a large cluster are still connecting to this leader or to its followers.
+    public int connectingCount() {
+        return connectingCount;
     }
 
     private void wake() {
@@ -232,6 +246,7 @@ public final class Dispatcher implements AutoCloseable {
                 session.link.close();
             }
         }
+        connectingCount = liveness.expectedCrowd() + standby.unconfirmed();
         return arrived || !changes.isEmpty();
     }
 
@@ -423,6 +438,7 @@ public final class Dispatcher implements AutoCloseable {
         switch (message) {
             case SessionMessage.Heartbeat _ -> {} // answered on arrival
             case TaskMessage.TaskUpdates(var updates) -> intake.take(link.nodeId(), updates);
+            case SessionMessage.Standby order -> standby.confirmed(session, order);
             case SessionMessage.Leaving _ -> liveness.leave(link.nodeId());
             case LogMessage.LogChunk chunk -> logs.chunk(link.nodeId(), chunk);
             case LogMessage.LogEnd end -> logs.end(link.nodeId(), end);
@@ -525,6 +541,7 @@ public final class Dispatcher implements AutoCloseable {
     private void disconnected(Session session) {
         welcomed.remove(session.link);
         news.remove(session);
+        standby.disconnected(session);
         networks.disconnected(session);
         drain.disconnected(session);
         ingress.disconnected(session);

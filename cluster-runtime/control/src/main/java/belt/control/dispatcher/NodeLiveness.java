@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -39,6 +40,18 @@ final class NodeLiveness {
     static final Duration OVERLOAD = Duration.ofMinutes(1);
 
     static final int OVERLOAD_FACTOR = 4;
+
+    /// If at most this many nodes are overdue while the majority is heard, the leader's load does not explain their silence.
+    private static final int FEW = 2;
+
+    /// Each overdue node beyond this number extends the grace period: congestion is then more likely than failure, and replacing their
+    /// tasks would add to it.
+    private static final int MANY = 100;
+
+    private static final Duration PER_OVERDUE_NODE = Duration.ofMillis(20);
+
+    /// The extension is this many times as long for nodes that have to reconnect.
+    private static final int RECONNECT_FACTOR = 5;
 
     /// Heartbeat periods for the first greeting of a node that has joined.
     static final int STARTING_BEATS = 36;
@@ -63,6 +76,9 @@ final class NodeLiveness {
     /// Nodes that were not heard since this manager became leader, or was stopped for long.
     private final Set<NodeId> awaited = new HashSet<>();
 
+    /// Nodes of the previous leader that have not greeted this one.
+    private final Set<NodeId> inherited = new HashSet<>();
+
     /// Nodes that have joined under this leader and not greeted yet. They have no tasks, and much to start.
     private final Set<NodeId> starting = new HashSet<>();
 
@@ -70,6 +86,9 @@ final class NodeLiveness {
     private final List<SoftChange.NodeSeen> arrived = new ArrayList<>();
 
     private UnaryOperator<Duration> stretch = UnaryOperator.identity();
+    private Predicate<NodeId> unreachable = _ -> false;
+    private long leaderSince;
+    private int expectedCrowd;
     private long lastArrival;
     private long lastCheck;
     private long overloadedUntil;
@@ -94,7 +113,17 @@ final class NodeLiveness {
         stretch = slowness;
     }
 
+    void watchManagers(Predicate<NodeId> unreachableInRaft) {
+        unreachable = unreachableInRaft;
+    }
+
+    /// The number of nodes that were neither heard nor down at the last check; zero in a small cluster.
+    int expectedCrowd() {
+        return expectedCrowd;
+    }
+
     void begin(long nowNanos, Duration period) {
+        leaderSince = nowNanos;
         lastArrival = nowNanos;
         lastCheck = nowNanos;
         overloadedUntil = nowNanos;
@@ -104,6 +133,7 @@ final class NodeLiveness {
                     downSince.put(node.id(), nowNanos);
                 } else {
                     awaited.add(node.id());
+                    inherited.add(node.id());
                     // twice the time: the node must first notice that the leader has changed
                     lastSeen.put(
                             node.id(),
@@ -123,6 +153,7 @@ final class NodeLiveness {
         // it stays awaited until its next message: it may have given this stream up already
         lastSeen.put(node.id(), nowNanos);
         starting.remove(node.id());
+        inherited.remove(node.id());
         var actions = new ArrayList<Action>();
         boolean proposed = proposedDown.remove(node.id());
         boolean returns = proposed || node.status().state() == NodeState.DOWN;
@@ -190,6 +221,7 @@ final class NodeLiveness {
         restarts.forget(id);
         delays.forget(id);
         starting.remove(id);
+        inherited.remove(id);
         awaited.remove(id);
         downSince.remove(id);
         proposedDown.remove(id);
@@ -232,19 +264,7 @@ final class NodeLiveness {
             lastArrival = nowNanos;
         }
         lastCheck = nowNanos;
-        int factor = nowNanos - overloadedUntil < 0 ? OVERLOAD_FACTOR : 1;
-        long grace = period.multipliedBy(settings.graceBeats()).toNanos() * factor;
-        // thousands of handshakes take longer than the grace period: the others may be in the queue
-        boolean arriving = nowNanos - lastArrival < grace;
-        List<Node> silent =
-                store.read(view ->
-                        view.nodes().stream()
-                                .filter(node -> node.status().state() != NodeState.DOWN)
-                                .filter(node -> node.membership() == Membership.ACCEPTED)
-                                .filter(node -> isSilent(node, grace, nowNanos))
-                                .filter(node -> !proposedDown.contains(node.id()))
-                                .filter(node -> !(arriving && awaited.contains(node.id())))
-                                .toList());
+        List<Node> silent = findSilent(period.toNanos(), nowNanos);
         for (Node node : silent) {
             String why =
                     node.status().state() == NodeState.UNKNOWN
@@ -254,7 +274,11 @@ final class NodeLiveness {
                     "node {} ({}) is down: no heartbeat for {}",
                     node.id(),
                     node.description().hostname(),
-                    Duration.ofNanos(allowed(node, grace, nowNanos)));
+                    Duration.ofNanos(
+                                    inherited.contains(node.id())
+                                            ? nowNanos - leaderSince
+                                            : silence(node.id(), nowNanos))
+                            .withNanos(0));
             down(node.id(), why, nowNanos);
         }
         expireShutdowns(nowNanos);
@@ -262,10 +286,53 @@ final class NodeLiveness {
         return silent.stream().map(Node::id).toList();
     }
 
-    private boolean isSilent(Node node, long grace, long nowNanos) {
-        long silence = silence(node.id(), nowNanos);
-        return silence > restarts.nanos(node, longestPeriod.toNanos(), nowNanos)
-                && silence > allowed(node, grace, nowNanos);
+    private List<Node> findSilent(long period, long nowNanos) {
+        List<Node> monitored =
+                store.read(view ->
+                        view.nodes().stream()
+                                .filter(node -> node.status().state() != NodeState.DOWN)
+                                .filter(node -> node.membership() == Membership.ACCEPTED)
+                                .filter(node -> !proposedDown.contains(node.id()))
+                                .toList());
+        int overdue =
+                (int)
+                        monitored.stream()
+                                .map(Node::id)
+                                .filter(id ->
+                                        silence(id, nowNanos) > 2 * period || awaited.contains(id))
+                                .filter(id -> !starting.contains(id))
+                                .count();
+        long crowdTime = StandbyOrders.crowdTime(monitored.size()).toNanos();
+        expectedCrowd = crowdTime > 0 ? overdue : 0;
+
+        long plain = period * settings.graceBeats();
+        boolean isolated = crowdTime == 0 && overdue <= FEW && 2 * overdue < monitored.size();
+        long limit = isolated ? plain + 2 * period : plain * OVERLOAD_FACTOR;
+        long grace = nowNanos - overloadedUntil < 0 ? limit : plain;
+        long congestion = Math.max(0, overdue - MANY) * PER_OVERDUE_NODE.toNanos();
+        // thousands of handshakes take longer than the grace period: the others may be in the queue
+        boolean arriving =
+                nowNanos - lastArrival < grace + crowdTime + congestion * RECONNECT_FACTOR;
+
+        var silent = new ArrayList<Node>();
+        for (Node node : monitored) {
+            boolean expired =
+                    silence(node.id(), nowNanos)
+                            > allowed(node, grace, limit, nowNanos) + congestion;
+            if ((expired && !(arriving && awaited.contains(node.id())))
+                    || isLostManager(node, plain + period, nowNanos)) {
+                silent.add(node);
+            }
+        }
+        return silent;
+    }
+
+    /// A manager that is also missing from the Raft group, such as a dead previous leader, is not waiting in any queue.
+    private boolean isLostManager(Node node, long grace, long nowNanos) {
+        return node.manager() != null
+                && inherited.contains(node.id())
+                && nowNanos - leaderSince > restarts.nanos(node, grace, nowNanos)
+                && unreachable.test(node.id());
     }
 
     private long silence(NodeId id, long nowNanos) {
@@ -279,7 +346,9 @@ final class NodeLiveness {
     }
 
     /// How long a node may be silent, in nanoseconds.
-    private long allowed(Node node, long grace, long nowNanos) {
+    ///
+    /// @param limit the longest time that the leader's own slowness can justify
+    private long allowed(Node node, long grace, long limit, long nowNanos) {
         long most = longestPeriod.toNanos() * settings.graceBeats() * OVERLOAD_FACTOR;
         // a slow leader needs long for handshakes, most of all while every node comes over to it
         long stretched = stretch.apply(Duration.ofNanos(grace)).toNanos();
@@ -287,7 +356,9 @@ final class NodeLiveness {
         long own =
                 starting.contains(node.id()) && node.status().state() != NodeState.READY
                         ? longestPeriod.toNanos() * STARTING_BEATS
-                        : Math.min(most, usual + delays.extraNanos(node.id(), nowNanos));
+                        : Math.min(
+                                most,
+                                Math.min(limit, usual) + delays.extraNanos(node.id(), nowNanos));
         return restarts.nanos(node, own, nowNanos);
     }
 
@@ -305,7 +376,7 @@ final class NodeLiveness {
         LOG.info("marking node {} down: {}", id, why);
         proposedDown.add(id);
         downSince.put(id, nowNanos);
-        proposer.propose(List.of(new Action.SetNodeDown(id, true, why)))
+        proposer.proposeBatched(List.of(new Action.SetNodeDown(id, true, why)))
                 .exceptionally(failure -> {
                     LOG.info("marking node {} down failed, retrying: {}", id, failure.toString());
                     proposedDown.remove(id);

@@ -1,10 +1,15 @@
 package belt.control.dispatcher;
 
 import belt.api.SessionMessage;
+import belt.model.Cluster;
+import belt.model.Role;
 import belt.store.Store;
+import belt.store.View;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 
 /// Asks the nodes of a large cluster to keep streams to the other managers. Used only by the dispatcher's thread.
 final class StandbyOrders {
@@ -17,6 +22,8 @@ final class StandbyOrders {
     private final Store store;
     private final ManagerDirectory managers;
 
+    private final Set<Session> unconfirmed = new HashSet<>();
+    private List<SessionMessage.ManagerAddress> followers = List.of();
     private boolean asked;
 
     StandbyOrders(Store store, ManagerDirectory managers) {
@@ -40,11 +47,48 @@ final class StandbyOrders {
         }
     }
 
+    /// The time that all nodes need to connect to one manager; zero for a small cluster.
+    static Duration crowdTime(int nodes) {
+        return nodes < MIN_NODES ? Duration.ZERO : PER_NODE.multipliedBy(nodes);
+    }
+
+    void confirmed(Session session, SessionMessage.Standby order) {
+        if (order.managers().containsAll(followers)) {
+            unconfirmed.remove(session);
+        }
+    }
+
+    void disconnected(Session session) {
+        unconfirmed.remove(session);
+    }
+
+    /// The number of nodes that are still opening their streams.
+    int unconfirmed() {
+        return unconfirmed.size();
+    }
+
     private void tell(Collection<Session> sessions) {
         int nodes = store.read(view -> view.nodes().size());
-        List<SessionMessage.ManagerAddress> followers =
-                managers.managers().stream().skip(1).toList();
+        followers =
+                managers.managers().stream()
+                        .skip(1)
+                        .filter(each -> store.read(view -> isLasting(view, each)))
+                        .toList();
         var order = new SessionMessage.Standby(followers, PER_NODE.multipliedBy(nodes));
         sessions.forEach(session -> session.link.send(order));
+        if (followers.isEmpty()) {
+            unconfirmed.clear();
+        } else {
+            unconfirmed.addAll(sessions);
+        }
+    }
+
+    /// A stream would be closed again when the manager's demotion or a CA rotation ends.
+    private static boolean isLasting(View view, SessionMessage.ManagerAddress manager) {
+        Cluster cluster = view.cluster();
+        return (cluster == null || cluster.rotation() == null)
+                && view.node(manager.nodeId())
+                        .filter(node -> node.spec().role() == Role.MANAGER)
+                        .isPresent();
     }
 }

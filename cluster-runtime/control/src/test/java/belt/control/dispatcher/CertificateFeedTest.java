@@ -113,6 +113,24 @@ class CertificateFeedTest {
     }
 
     @Test
+    void moreNodesAreToldOnlyAsOthersFollow() {
+        for (int i = 0; i < 2 * CertificateFeed.MAX_PENDING; i++) {
+            connect("node" + i);
+        }
+        feed.open(now);
+        change(stored().withRotation(rotation));
+        int told = 0;
+        for (int i = 0; i < 5; i++) {
+            told += publish().size();
+            now += CertificateFeed.PAUSE.toNanos();
+        }
+        assertThat(told).isEqualTo(CertificateFeed.MAX_PENDING);
+
+        describe(cluster.store.read(view -> view.nodes().iterator().next()), former, next);
+        assertThat(publish()).hasSize(1);
+    }
+
+    @Test
     void anOlderBeltdIsLeftAlone() {
         Node node = cluster.join(Specs.node("old"));
         sessions.put(node.id(), new Session(new FakeLink(node.id(), sent::add)));

@@ -8,11 +8,13 @@ import belt.api.SessionMessage;
 import belt.control.Specs;
 import belt.control.SteppedCluster;
 import belt.model.Availability;
+import belt.model.ManagerPeer;
 import belt.model.Node;
 import belt.model.NodeDescription;
 import belt.model.NodeId;
 import belt.model.NodeSpec;
 import belt.model.NodeState;
+import belt.model.Role;
 import belt.store.Action;
 import java.time.Duration;
 import java.util.List;
@@ -270,6 +272,42 @@ class NodeLivenessTest {
 
         beSilent();
         assertThat(state()).isEqualTo(NodeState.DOWN);
+    }
+
+    @Test
+    void aNewLeaderWaitsLongerForACrowdButNotForever() {
+        IntStream.range(0, 1_000).forEach(i -> cluster.join(Specs.node("n" + i)));
+        liveness.begin(now, PERIOD);
+        pass(Duration.ofSeconds(100), () -> {});
+        assertThat(state()).isNotEqualTo(NodeState.DOWN);
+        assertThat(liveness.expectedCrowd()).isEqualTo(1_001);
+
+        pass(Duration.ofSeconds(20), () -> {});
+        assertThat(state()).isEqualTo(NodeState.DOWN);
+        assertThat(liveness.expectedCrowd()).isZero();
+    }
+
+    @Test
+    void anOverloadedLeaderThatHearsTheOthersFindsADeadNodeSoon() {
+        List<NodeId> others = joinMany();
+        liveness.seen(id, now);
+        liveness.follow(time -> time.multipliedBy(8));
+        checkLate();
+        pass(Duration.ofSeconds(27), () -> others.forEach(each -> liveness.seen(each, now)));
+        assertThat(state()).isEqualTo(NodeState.DOWN);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void anOverloadedLeaderDoesNotWaitForADeadPredecessor(boolean dead) {
+        cluster.propose(
+                new Action.SetNodeRole(id, Role.MANAGER, new ManagerPeer("a:1", "a:2", "a:3")));
+        liveness.watchManagers(_ -> dead);
+        liveness.follow(time -> time.multipliedBy(8));
+        liveness.begin(now, PERIOD);
+        checkLate();
+        pass(Duration.ofSeconds(19), () -> {});
+        assertThat(state() == NodeState.DOWN).isEqualTo(dead);
     }
 
     private void announceRestart() {

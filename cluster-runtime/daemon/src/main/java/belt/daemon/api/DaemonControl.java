@@ -179,6 +179,11 @@ public final class DaemonControl implements ClusterControl {
     }
 
     @Override
+    public int connectingNodes() {
+        return role.leader().map(leader -> leader.dispatcher().connectingCount()).orElse(0);
+    }
+
+    @Override
     public boolean isDisconnected(NodeId node) {
         return role.leader().filter(leader -> !leader.queries().isConnected(node)).isPresent();
     }

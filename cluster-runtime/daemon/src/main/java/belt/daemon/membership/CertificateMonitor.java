@@ -51,7 +51,7 @@ final class CertificateMonitor implements AutoCloseable {
     private volatile String problem = "";
     private volatile Deadline nextApiRequest = Deadline.in(Duration.ZERO);
 
-    /// Requests for readmission cost the managers handshakes, so they are rare, and none is sent during a normal failover.
+    /// Requests for readmission cost the managers handshakes, so they are rare, and only follow a rejected certificate.
     private final Backoff readmissions;
 
     private Deadline nextReadmission;
@@ -147,7 +147,9 @@ final class CertificateMonitor implements AutoCloseable {
             requestApiCertificate(now);
             return;
         }
-        if (identity.role() == CertificateRole.WORKER && nextReadmission.passed()) {
+        if (identity.role() == CertificateRole.WORKER
+                && nextReadmission.passed()
+                && agent.pollRejection()) {
             requestReadmission(identity);
         }
         if (identity.period().contains(now) || !identity.equals(node.identity().get())) {

@@ -84,6 +84,7 @@ public final class LeaderRole implements AutoCloseable {
     }
 
     public void start() {
+        dispatcher.watchManagers(this::isUnreachable);
         dispatcher.start();
         loops.start();
         roles.start();
@@ -92,6 +93,15 @@ public final class LeaderRole implements AutoCloseable {
         dns.start();
         images.start();
         health.start();
+    }
+
+    private boolean isUnreachable(NodeId manager) {
+        try {
+            return !membership.members().getOrDefault(manager, true);
+        } catch (RuntimeException _) {
+            // The Raft role can change while it is read, which must not end the dispatcher.
+            return false;
+        }
     }
 
     public HealthMonitor health() {

@@ -39,14 +39,43 @@ public record MemberSteps(
         Duration timeout,
         Progress progress) {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
+    private static final Duration CONNECTIONS_INTERVAL = Duration.ofSeconds(3);
+    private static final Duration CONNECTIONS_STALLED = Duration.ofSeconds(45);
 
     private NodeSummary current(NodeSummary node) throws InterruptedException {
         return apis.manager().client().nodes().require(node.id());
     }
 
+    /// Waits for as long as nodes keep connecting to the managers. A leader change before that would interrupt them and cost each one
+    /// a handshake during the election.
+    private void awaitConnections(NodeSummary manager) throws InterruptedException {
+        long fewest = Long.MAX_VALUE;
+        Deadline stalled = Deadline.in(CONNECTIONS_STALLED);
+        do {
+            try {
+                long connecting = apis.manager().client().sessions().connecting();
+                if (connecting == 0) {
+                    return;
+                }
+                if (fewest == Long.MAX_VALUE) {
+                    progress.state(
+                            manager.hostname(), "waiting for the nodes to connect to the managers");
+                }
+                if (connecting < fewest) {
+                    fewest = connecting;
+                    stalled = Deadline.in(CONNECTIONS_STALLED);
+                }
+            } catch (BeltException.Unreachable _) {
+                // The leader is busy or being elected.
+            }
+            stop.check();
+        } while (stalled.pause(CONNECTIONS_INTERVAL));
+    }
+
     /// The state of the managers may have changed since the plan was made.
     Step requireQuorumWithout(NodeSummary manager) {
         return _ -> {
+            awaitConnections(manager);
             Managers managers = Managers.of(MachineNodes.of(cluster, nodes.list()));
             var loss = managers.lossAfter(Set.of(managers.nameOf(manager)));
             if (loss.isPresent()) {
@@ -162,6 +191,7 @@ public record MemberSteps(
             // an interrupted run may have left the second
             nodes.changeOperations(
                     node.hostname(), state -> state.withUpgrade(null).withRestart(null));
+            awaitConnections(node);
         };
     }
 

@@ -43,7 +43,13 @@ public final class SessionsApi {
                 leading.store().read(view -> view.nodes().stream().map(Node::id).toList());
         List<String> ids =
                 all.stream().filter(leading.control()::isDisconnected).map(NodeId::value).toList();
-        exchange.longJson(200, json -> json.object(o -> o.array("Nodes", ids, JsonWriter::value)));
+        exchange.longJson(
+                200,
+                json ->
+                        json.object(o -> {
+                            o.array("Nodes", ids, JsonWriter::value);
+                            o.number("Connecting", leading.control().connectingNodes());
+                        }));
     }
 
     /// The body has one line for each query: the node's ID, a space, and the target.

@@ -98,6 +98,9 @@ public interface ClusterControl {
     /// Whether the node has lost its session. It remains ready until its heartbeats are overdue.
     boolean isDisconnected(NodeId node);
 
+    /// How many nodes of a large cluster are still connecting to the managers.
+    int connectingNodes();
+
     /// Resumes what a trial restore has suspended; has no effect on other clusters.
     void endTrial();
 
