@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Lock order: only its own lock, held for queue work; submitting and completing happen outside of it.
 final class GroupCommit implements AutoCloseable {
-    /// Maximum number of entries in flight; measured in docs/design/raft.md.
+    /// Maximum number of entries in flight; see docs/design/raft.md.
     private static final int UNDER_WAY_MAX = 8;
 
     static final Duration PACE = Duration.ofMillis(50);
