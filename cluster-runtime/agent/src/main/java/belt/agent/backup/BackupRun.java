@@ -2,6 +2,7 @@ package belt.agent.backup;
 
 import belt.model.backup.BackupEvent;
 import belt.model.backup.BackupPlan;
+import belt.model.backup.SizeDrop;
 import belt.model.backup.SnapshotListing;
 import belt.model.backup.VolumeSnapshot;
 import java.io.IOException;
@@ -52,11 +53,13 @@ record BackupRun(Restic restic, BackupPlan plan, Workloads workloads) {
             throw new BackupFailure(
                     "the new snapshot is missing from repository " + plan.settings().repository());
         }
-        restic.leader().report(new BackupEvent.Saved(saved));
+        List<SizeDrop> drops =
+                new SnapshotListing(plan.scope(), catalog.snapshots())
+                        .dropsBefore(saved.getFirst());
+        restic.leader()
+                .report(new BackupEvent.Saved(saved, drops.isEmpty() ? null : drops.getFirst()));
         pruner.afterSuccess(catalog, saved);
-        new SnapshotListing(plan.scope(), catalog.snapshots())
-                .dropsBefore(saved.getFirst())
-                .forEach(drop -> restic.log().accept(drop.describe() + ", which is kept"));
+        drops.forEach(drop -> restic.log().accept(drop.describe() + ", which is kept"));
         saved.forEach(each ->
                 restic.log().accept("saved snapshot " + each.shortId() + " of " + each.volume()));
         return saved;

@@ -15,9 +15,13 @@ import belt.model.StoredResource;
 import belt.model.TaskState;
 import belt.model.VolumeClaim;
 import belt.model.VolumeIdentity;
+import belt.model.backup.BackupEvent;
+import belt.model.backup.BackupStatus;
 import belt.model.backup.PowerCoverage;
 import belt.model.backup.PowerOff;
+import belt.model.backup.SizeDrop;
 import belt.model.backup.VolumeRecovery;
+import belt.model.backup.VolumeSnapshot;
 import belt.model.health.ClusterProblem;
 import belt.model.health.ProblemKind;
 import belt.model.setting.RecoveryPolicy;
@@ -27,6 +31,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -158,6 +163,20 @@ class RecoveryRulesTest {
         cluster.announceShutdown(holder, true);
         cutPower();
         assertBlocked("was shut down");
+    }
+
+    @Test
+    void aVolumeThatHasShrunkIsNotRestored() {
+        BackupStatus status =
+                cluster.store.read(view -> view.find(BackupStatus.KIND, "data")).orElseThrow();
+        VolumeSnapshot last = Objects.requireNonNull(status.lastGood());
+        BackupStatus shrunk =
+                status.after("data", new BackupEvent.Saved(List.of(last), new SizeDrop(last, last)))
+                        .after("data", new BackupEvent.Pruned(last.time(), ""));
+        world.put(BackupStatus.KIND, "data", shrunk);
+        cutPower();
+        assertBlocked("data shrank");
+        assertThat(shrunk.after("data", new BackupEvent.Saved(List.of(last))).drop()).isNull();
     }
 
     @Test

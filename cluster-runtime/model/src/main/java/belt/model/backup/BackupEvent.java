@@ -2,6 +2,7 @@ package belt.model.backup;
 
 import java.time.Instant;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /// What a node reports to the leader during a backup.
 public sealed interface BackupEvent {
@@ -9,7 +10,13 @@ public sealed interface BackupEvent {
     record Opened(String repositoryId) implements BackupEvent {}
 
     /// The snapshots are complete and the repository passed its check.
-    record Saved(List<VolumeSnapshot> snapshots) implements BackupEvent {}
+    ///
+    /// @param drop the first of {@link SnapshotListing#dropsBefore}; null if there is none, and from older nodes
+    record Saved(List<VolumeSnapshot> snapshots, @Nullable SizeDrop drop) implements BackupEvent {
+        public Saved(List<VolumeSnapshot> snapshots) {
+            this(snapshots, null);
+        }
+    }
 
     /// A check read stored data, or found damage.
     ///

@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 /// @param pruneFailure the first of the current series of failures to remove expired snapshots
 /// @param proven the last drill that passed
 /// @param drillFailure the last drill, if it failed
+/// @param drop a drop in size that a restore of `lastGood` would keep
 public record BackupStatus(
         String repository,
         String repositoryId,
@@ -21,7 +22,8 @@ public record BackupStatus(
         BackupEvent.@Nullable Checked check,
         BackupEvent.@Nullable Pruned pruneFailure,
         BackupEvent.@Nullable Drilled proven,
-        BackupEvent.@Nullable Drilled drillFailure) {
+        BackupEvent.@Nullable Drilled drillFailure,
+        @Nullable SizeDrop drop) {
     public static final ResourceType<BackupStatus> KIND =
             new ResourceType<>(
                     "backup-status",
@@ -35,7 +37,7 @@ public record BackupStatus(
     /// The status of a volume that has no backup in a known repository yet.
     public static BackupStatus of(
             String repository, String id, BackupEvent.@Nullable Checked check) {
-        return new BackupStatus(repository, id, null, null, check, null, null, null);
+        return new BackupStatus(repository, id, null, null, check, null, null, null, null);
     }
 
     public BackupStatus after(String volume, BackupEvent event) {
@@ -43,26 +45,35 @@ public record BackupStatus(
             case BackupEvent.Opened(var id) ->
                     id.equals(repositoryId)
                             ? this
-                            : of(repository, id, null).with(null, failure, null, null);
-            case BackupEvent.Saved(var snapshots) ->
+                            : of(repository, id, null).with(failure, null, null);
+            case BackupEvent.Saved(var snapshots, var shrunk) ->
                     snapshots.stream()
                             .filter(each -> each.volume().equals(volume))
                             .findFirst()
-                            .map(own -> with(own, null, check, pruneFailure))
+                            .map(own ->
+                                    new BackupStatus(
+                                            repository,
+                                            repositoryId,
+                                            own,
+                                            null,
+                                            check,
+                                            pruneFailure,
+                                            proven,
+                                            drillFailure,
+                                            shrunk))
                             .orElse(this);
             case BackupEvent.Checked checked ->
                     check != null && check.damaged() && !checked.allData()
                             ? this
-                            : with(lastGood, failure, checked, pruneFailure);
+                            : with(failure, checked, pruneFailure);
             case BackupEvent.Pruned pruned ->
                     with(
-                            lastGood,
                             failure,
                             check,
                             pruned.error().isEmpty()
                                     ? null
                                     : Objects.requireNonNullElse(pruneFailure, pruned));
-            case BackupEvent.Failed failed -> with(lastGood, failed, check, pruneFailure);
+            case BackupEvent.Failed failed -> with(failed, check, pruneFailure);
             case BackupEvent.Drilled drill ->
                     new BackupStatus(
                             repository,
@@ -72,7 +83,8 @@ public record BackupStatus(
                             check,
                             pruneFailure,
                             drill.error().isEmpty() ? drill : proven,
-                            drill.error().isEmpty() ? null : drill);
+                            drill.error().isEmpty() ? null : drill,
+                            drop);
         };
     }
 
@@ -83,11 +95,18 @@ public record BackupStatus(
     }
 
     private BackupStatus with(
-            @Nullable VolumeSnapshot saved,
             BackupEvent.@Nullable Failed failed,
             BackupEvent.@Nullable Checked checked,
             BackupEvent.@Nullable Pruned pruned) {
         return new BackupStatus(
-                repository, repositoryId, saved, failed, checked, pruned, proven, drillFailure);
+                repository,
+                repositoryId,
+                lastGood,
+                failed,
+                checked,
+                pruned,
+                proven,
+                drillFailure,
+                drop);
     }
 }

@@ -27,7 +27,12 @@ import org.jspecify.annotations.Nullable;
 public record RecoveryGroup(List<Member> members, List<ServiceSpec> services) {
     /// @param job null if the volume has no backup job
     /// @param refillable whether the project's files fill the volume again without any loss
-    public record Member(VolumeRecovery.Part part, @Nullable ServiceSpec job, boolean refillable) {
+    /// @param drop a drop in size that a restore of the snapshot would keep
+    public record Member(
+            VolumeRecovery.Part part,
+            @Nullable ServiceSpec job,
+            boolean refillable,
+            @Nullable SizeDrop drop) {
         public String volume() {
             return part.volume();
         }
@@ -72,14 +77,15 @@ public record RecoveryGroup(List<Member> members, List<ServiceSpec> services) {
                 VolumeIdentity identity =
                         claims.getOrDefault(volume, Optional.empty()).orElse(null);
                 Optional<ServiceSpec> job = findJob(volume, services);
-                VolumeSnapshot snapshot =
+                Optional<BackupStatus> backups =
                         job.flatMap(ServiceSpec::backup)
                                 .flatMap(settings ->
                                         statuses.apply(volume)
                                                 .filter(status ->
                                                         status.repository()
-                                                                .equals(settings.repository())))
-                                .map(BackupStatus::lastGood)
+                                                                .equals(settings.repository())));
+                VolumeSnapshot snapshot =
+                        backups.map(BackupStatus::lastGood)
                                 .filter(last ->
                                         identity != null && last.dataSet().equals(identity.id()))
                                 .orElse(null);
@@ -87,7 +93,8 @@ public record RecoveryGroup(List<Member> members, List<ServiceSpec> services) {
                         new Member(
                                 new VolumeRecovery.Part(volume, identity, snapshot),
                                 job.orElse(null),
-                                isRefillable(volume, services, report)));
+                                isRefillable(volume, services, report),
+                                snapshot == null ? null : backups.orElseThrow().drop()));
             }
             if (members.stream().anyMatch(each -> each.job() != null)) {
                 groups.add(new RecoveryGroup(members, services));
@@ -153,6 +160,12 @@ public record RecoveryGroup(List<Member> members, List<ServiceSpec> services) {
         }
         if (parts().stream().allMatch(part -> part.snapshot() == null)) {
             return Optional.of("no backup of the current data is on record");
+        }
+        for (Member member : members) {
+            SizeDrop drop = member.drop();
+            if (drop != null) {
+                return Optional.of(drop.describe() + ", so a snapshot must be chosen");
+            }
         }
         return services.stream()
                 .filter(each ->
