@@ -40,7 +40,7 @@ public record NodeTrustApi(ClusterNode node) {
             return;
         }
         WorkerRole worker = node.worker().orElse(null);
-        boolean caughtUp = worker != null && worker.awaitCaughtUp();
+        boolean caughtUp = worker != null && worker.trust().awaitCaughtUp();
         if (!caughtUp && !admin) {
             throw ApiError.unavailable(
                     "This node has not reached a leader since it started, so it cannot check for revoked certificates. Only admins can use it until then.");

@@ -42,7 +42,7 @@ final class IdentityChanges {
             WorkerRole activeRole = nodeRoles.worker().orElse(null);
             if (isManager != (role == Role.MANAGER)) {
                 if (activeRole != null) {
-                    activeRole.renew();
+                    activeRole.trust().renew();
                 }
             } else if (isManager && activeRole != null) {
                 if (nodeRoles.isLogLost() && !nodeRoles.rebuildLog(activeRole)) {
@@ -52,8 +52,11 @@ final class IdentityChanges {
                 if (nodeRoles.manager().isEmpty()) {
                     nodeRoles.resumeManager();
                 }
-                activeRole.announceManager(
-                        NodeAddresses.of(addresses.config()).peer(), nodeRoles.requireManager());
+                activeRole
+                        .raft()
+                        .announceManager(
+                                NodeAddresses.of(addresses.config()).peer(),
+                                nodeRoles.requireManager());
             }
         });
     }
@@ -68,7 +71,7 @@ final class IdentityChanges {
             LOG.info("node was removed from the Raft group");
             nodeRoles.endManager();
             // Ratis also ends a server that is not in the group yet, if its leader falls silent
-            if (nodeRoles.worker().filter(WorkerRole::isAnnouncing).isPresent()
+            if (nodeRoles.worker().filter(role -> role.raft().isAnnouncing()).isPresent()
                     && identity.get().role() == CertificateRole.MANAGER) {
                 nodeRoles.startManager(StartMode.JOIN);
             }
@@ -99,7 +102,7 @@ final class IdentityChanges {
         if (activeRole == null) {
             return;
         }
-        activeRole.reportCertificate();
+        activeRole.trust().reportCertificate();
         if (before.role() == fresh.role()) {
             if (!before.roots().equals(fresh.roots())) {
                 activeRole.reconnect("the cluster's CA changes"); // the greeting says so
@@ -140,7 +143,7 @@ final class IdentityChanges {
                 LOG.warn(
                         "renewing the certificate, the new root has not signed it: {}",
                         e.getMessage());
-                activeRole.renew();
+                activeRole.trust().renew();
             }
         });
     }

@@ -40,6 +40,10 @@ final class MachineOrigin {
         return addresses.isOnOtherHardware() && !grace.passed() ? Origin.MOVED : Origin.ORIGINAL;
     }
 
+    boolean isOriginal() {
+        return current() == Origin.ORIGINAL;
+    }
+
     /// Why the machine is kept out of the cluster; empty if it is not.
     String problem() {
         return switch (current()) {

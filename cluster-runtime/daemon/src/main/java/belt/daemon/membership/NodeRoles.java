@@ -142,7 +142,7 @@ public final class NodeRoles implements AutoCloseable {
     /// @return false if it has to be tried again
     boolean rebuildLog(WorkerRole session) {
         try {
-            if (!session.leaveRaft()) {
+            if (!session.raft().leave()) {
                 return false;
             }
         } catch (InterruptedException _) {

@@ -35,13 +35,8 @@ import belt.daemon.config.DaemonProblem;
 import belt.daemon.config.HostPort;
 import belt.daemon.trust.AccessFollower;
 import belt.daemon.trust.MemberLookup;
-import belt.daemon.trust.RetiredSshKeys;
-import belt.model.ManagerPeer;
 import belt.model.NodeId;
 import belt.model.Role;
-import belt.pki.CertificateRole;
-import belt.pki.Pem;
-import belt.raft.RaftStatus;
 import belt.transport.StreamClient;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -53,12 +48,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
-import java.util.concurrent.atomic.AtomicReference;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -75,21 +64,17 @@ public final class WorkerRole implements AgentListener, AutoCloseable {
     private final MachineOrigin origin;
     private final Agent agent;
     private final AttachmentRequests attachments;
-    private final CertificateRenewal renewal;
-    private final CertificateMonitor certificates;
+    private final WorkerTrust trust;
     private final MemberLookup members = new MemberLookup(this::send);
     private final UsageReporter usage;
     private final UsageTotals totals;
-    private final AccessFollower access;
+
     private final QueryResponder queries;
     private final Optional<SpotNotices> spot;
     private final WarningReporter warnings;
-    private final AtomicReference<@Nullable ManagerPeer> announcing = new AtomicReference<>();
-    private final AtomicReference<@Nullable CompletableFuture<String>> raftLeft =
-            new AtomicReference<>();
-    private final Deadline catchUp = Deadline.in(ANSWER);
-    private volatile boolean hasRevocations;
-    private volatile boolean closed;
+    private final RaftRequests raft;
+    private final OwnLeaderAddress ownAddress;
+
     private volatile boolean shuttingDown;
 
     private WorkerRole(
@@ -124,12 +109,6 @@ public final class WorkerRole implements AgentListener, AutoCloseable {
         TaskMeter meter = runtime.meter();
         this.usage = new UsageReporter(agent::running, meter, this::send, clock);
         this.queries = new QueryResponder(config.apiSocket(), this::send);
-        this.access =
-                new AccessFollower(
-                        owner.apiTls(),
-                        keys -> RetiredSshKeys.remove(config, keys),
-                        this::send,
-                        clock);
         this.totals = new UsageTotals(agent::running, meter);
         this.warnings =
                 new WarningReporter(
@@ -140,15 +119,14 @@ public final class WorkerRole implements AgentListener, AutoCloseable {
                         this::send,
                         clock);
         this.spot = SpotNotices.of(config.labels(), this::send);
-        this.renewal =
-                new CertificateRenewal(
-                        owner.identity(),
-                        this::send,
-                        owner.changes()::renewed,
-                        timer,
-                        clock,
-                        new SplittableRandom());
-        this.certificates = new CertificateMonitor(owner, agent, renewal, client, config, clock);
+        this.trust = new WorkerTrust(config, owner, agent, client, timer, clock);
+        this.raft = new RaftRequests(agent, this::retry);
+        this.ownAddress =
+                new OwnLeaderAddress(
+                        owner,
+                        agent,
+                        origin,
+                        attempt -> timer.after(retryPause.multipliedBy(2), attempt));
     }
 
     public static WorkerRole start(
@@ -161,9 +139,8 @@ public final class WorkerRole implements AgentListener, AutoCloseable {
         var activeRole = new WorkerRole(config, owner, runtime, client, known, clock);
         runtime.images().ifPresent(images -> images.join(activeRole.membership(config, client)));
         activeRole.agent.start();
-        activeRole.planOwnAddress();
-        activeRole.renewal.start();
-        activeRole.certificates.start();
+        activeRole.ownAddress.plan();
+        activeRole.trust.start();
         activeRole.spot.ifPresent(SpotNotices::start);
         activeRole.warnings.start();
         return activeRole;
@@ -187,33 +164,6 @@ public final class WorkerRole implements AgentListener, AutoCloseable {
 
     private String address() {
         return owner.addresses().config().advertiseAddress();
-    }
-
-    /// The delay lets a clone of the only manager reach the original first.
-    private void planOwnAddress() {
-        if (!closed
-                && owner.identity()
-                        .find()
-                        .filter(own -> own.role() == CertificateRole.MANAGER)
-                        .isPresent()) {
-            timer.after(retryPause.multipliedBy(2), this::suggestOwnAddress);
-        }
-    }
-
-    /// No other manager can tell a leader's agent that the leader has a new address.
-    private void suggestOwnAddress() {
-        if (agent.connected()) {
-            return;
-        }
-        owner.manager()
-                .filter(role ->
-                        role.leader().isPresent() && origin() == SessionMessage.Origin.ORIGINAL)
-                .map(role -> NodeAddresses.of(owner.addresses().config()).manager(role.self()))
-                .filter(own ->
-                        agent.managers().stream()
-                                .noneMatch(each -> each.cluster().equals(own.cluster())))
-                .ifPresent(own -> agent.suggest(List.of(own)));
-        planOwnAddress();
     }
 
     private Optional<ImageExchange> images() {
@@ -246,14 +196,20 @@ public final class WorkerRole implements AgentListener, AutoCloseable {
         return agent;
     }
 
-    /// Whether the node has received the keys and revocations since it started. Only waits during the first seconds.
-    public boolean awaitCaughtUp() throws InterruptedException {
-        return catchUp.await(Duration.ofMillis(20), () -> hasRevocations && !access.isBusy())
-                || hasRevocations;
+    public WorkerTrust trust() {
+        return trust;
+    }
+
+    RaftRequests raft() {
+        return raft;
+    }
+
+    MachineOrigin machine() {
+        return origin;
     }
 
     AccessFollower access() {
-        return access;
+        return trust.access();
     }
 
     public UsageTotals totals() {
@@ -276,39 +232,20 @@ public final class WorkerRole implements AgentListener, AutoCloseable {
                         Duration.ofMillis(10),
                         () ->
                                 agent.connected()
-                                        && !isAnnouncing()
-                                        && owner.manager().map(WorkerRole::isMember).orElse(true));
-    }
-
-    private static boolean isMember(ManagerRole activeRole) {
-        RaftStatus.Role role = activeRole.raft().status().role();
-        return role == RaftStatus.Role.LEADER || role == RaftStatus.Role.FOLLOWER;
+                                        && !raft.isAnnouncing()
+                                        && owner.manager()
+                                                .map(RaftRequests::isMember)
+                                                .orElse(true));
     }
 
     public void reconnect(String why) {
         agent.reconnect(why);
     }
 
-    /// Requests a certificate for a new key, with the desired role.
-    public void renew() {
-        renewal.renewNow();
-    }
-
-    /// Tells the leader which certificate is stored, so that it refuses to recover earlier ones.
-    void reportCertificate() {
-        owner.identity()
-                .find()
-                .ifPresent(own ->
-                        agent.send(
-                                new CertificateMessage.CertificateReport(
-                                        own.notBefore(),
-                                        Pem.digest(own.credentials().certificate()))));
-    }
-
     /// What keeps the node out of the cluster; empty if nothing does.
     public String problem() {
         String own = origin.problem();
-        return own.isEmpty() ? certificates.problem() : own;
+        return own.isEmpty() ? trust.problem() : own;
     }
 
     @Override
@@ -318,42 +255,6 @@ public final class WorkerRole implements AgentListener, AutoCloseable {
 
     public boolean isClone() {
         return origin() == SessionMessage.Origin.CLONE;
-    }
-
-    // ---- the manager role ----
-
-    /// Asks the leader to add this node's Raft server to the group, until it is a member.
-    public void announceManager(ManagerPeer peer, ManagerRole activeRole) {
-        if (isMember(activeRole)) {
-            return;
-        }
-        if (announcing.getAndSet(peer) == null) {
-            announce();
-        }
-    }
-
-    /// Whether this node still asks to be added to the Raft group.
-    boolean isAnnouncing() {
-        return announcing.get() != null;
-    }
-
-    private void announce() {
-        ManagerPeer peer = announcing.get();
-        if (peer == null || closed) {
-            return;
-        }
-        agent.send(
-                new RoleMessage.RaftJoin(
-                        peer.raftAddress(), peer.clusterAddress(), peer.apiAddress()));
-    }
-
-    private void raftJoined(RoleMessage.RaftJoined answer) {
-        if (answer.error().isEmpty()) {
-            announcing.set(null);
-        } else {
-            LOG.info("not a manager yet, retrying in {}: {}", retryPause, answer.error());
-            timer.after(retryPause, this::announce);
-        }
     }
 
     // ---- leaving ----
@@ -383,28 +284,6 @@ public final class WorkerRole implements AgentListener, AutoCloseable {
                 .isPresent();
     }
 
-    /// Asks the leader to remove this node from the Raft group.
-    ///
-    /// @return whether it is no member any more
-    boolean leaveRaft() throws InterruptedException {
-        if (!agent.connected()) {
-            return false;
-        }
-        var answer = new CompletableFuture<String>();
-        raftLeft.set(answer);
-        agent.send(new RoleMessage.RaftLeave());
-        String error;
-        try {
-            error = answer.get(ANSWER.toSeconds(), TimeUnit.SECONDS);
-        } catch (ExecutionException | TimeoutException _) {
-            error = "no response within " + ANSWER.toSeconds() + " s";
-        }
-        if (!error.isEmpty()) {
-            LOG.warn("node is still a member of the Raft group: {}", error);
-        }
-        return error.isEmpty();
-    }
-
     /// Repeats something after a pause, unless this role has ended by then.
     void retry(Runnable attempt) {
         timer.after(retryPause, attempt);
@@ -415,7 +294,7 @@ public final class WorkerRole implements AgentListener, AutoCloseable {
     /// @param asManager whether the node must be removed from the Raft group first
     public void leave(boolean asManager, Duration timeout) throws InterruptedException {
         if (asManager) {
-            leaveRaft();
+            raft.leave();
         }
         agent.send(new SessionMessage.Leaving());
         agent.forgetTasks();
@@ -434,19 +313,17 @@ public final class WorkerRole implements AgentListener, AutoCloseable {
         runtime.heartbeat(welcome.heartbeat());
         warnings.connected();
         members.connected();
-        reportCertificate();
-        renewal.connected();
-        certificates.sessionChanged();
+        trust.connected();
         runtime.backups().ifPresent(each -> each.connected(welcome, this::send));
         images().ifPresent(ImageExchange::report);
-        announce(); // after a reconnect the leader may be another one
+        raft.announce(); // after a reconnect the leader may be another one
     }
 
     @Override
     public void disconnected(String why) {
-        planOwnAddress();
+        ownAddress.plan();
         attachments.disconnected();
-        certificates.sessionChanged();
+        trust.disconnected();
     }
 
     @Override
@@ -477,25 +354,12 @@ public final class WorkerRole implements AgentListener, AutoCloseable {
 
     @Override
     public void received(Message message) {
-        if (access.handle(message)) {
+        if (trust.handle(message)) {
             return;
         }
         switch (message) {
-            case CertificateMessage.RenewReply reply -> {
-                owner.keyring().learnLogKey(reply.logKey());
-                renewal.received(reply);
-            }
-            case CertificateMessage.RenewCertificate _ -> renewal.renewNow();
-            case CertificateMessage.TrustRoot(var rootCertificate) ->
-                    owner.changes().trust(rootCertificate);
-            case CertificateMessage.RevokedOperators(var serials) -> {
-                owner.revoked(serials);
-                hasRevocations = true;
-            }
-            case CertificateMessage.EnrollReply reply -> certificates.enrollment().received(reply);
-            case CertificateMessage.ApiCertificate reply -> certificates.received(reply);
             case CertificateMessage.MemberStatus status -> members.received(status);
-            case RoleMessage.RaftJoined answer -> raftJoined(answer);
+            case RoleMessage.RaftJoined answer -> raft.received(answer);
             case SessionMessage.Query query -> queries.answer(query);
             case TaskMessage.MeasureUsage request -> usage.measure(request);
             case AttachmentMessage.AttachReply reply -> attachments.received(reply);
@@ -509,19 +373,14 @@ public final class WorkerRole implements AgentListener, AutoCloseable {
             case ImageMessage.Order order ->
                     runtime.images().ifPresent(each -> each.received(order));
             case ImageMessage.KeepImage(var image) -> images().ifPresent(each -> each.keep(image));
-            case RoleMessage.RaftLeft answer -> {
-                CompletableFuture<String> waiting = raftLeft.get();
-                if (waiting != null) {
-                    waiting.complete(answer.error());
-                }
-            }
+            case RoleMessage.RaftLeft answer -> raft.received(answer);
             case Message.Refusal(var code, var text) -> {
                 if (code.equals(Message.Refusal.CLONE)) {
                     if (origin.markClone()) {
                         agent.stopTasks();
                         owner.changes().cloned();
                     }
-                } else if (!renewal.refused(text)) {
+                } else if (!trust.refused(text)) {
                     LOG.warn("leader refused a request: {} ({})", text, code);
                 }
             }
@@ -531,8 +390,8 @@ public final class WorkerRole implements AgentListener, AutoCloseable {
 
     @Override
     public void close() {
-        closed = true;
-        certificates.close();
+
+        trust.close();
         runtime.images().ifPresent(NodeImages::leave);
         spot.ifPresent(SpotNotices::close);
         warnings.close();
