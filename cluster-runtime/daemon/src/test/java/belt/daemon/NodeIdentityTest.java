@@ -5,10 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import belt.daemon.testkit.Await;
 import belt.daemon.testkit.TestCluster;
 import belt.daemon.testkit.TestNode;
+import belt.model.LocalVolume;
+import belt.model.NodeVolumes;
+import belt.model.VolumeIdentity;
 import belt.model.health.ProblemKind;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
@@ -61,6 +65,11 @@ class NodeIdentityTest {
     void aCloneStaysOutWhileEverythingRestartsAndCanJoinAsANewNode() throws IOException {
         TestNode original = cluster.addWorker();
         TestNode clone = copy(original);
+        VolumeIdentity data = VolumeIdentity.create();
+        clone.machine()
+                .holding(() ->
+                        new NodeVolumes(
+                                List.of(new LocalVolume("data", false, data, false)), List.of()));
         start(original);
         clone.start();
         awaitAlert();
@@ -74,10 +83,52 @@ class NodeIdentityTest {
         start(original);
 
         clone.api().membership().leave(false);
+        assertThat(clone.machine().superseded).containsExactly(data);
         clone.join(first, cluster.workerToken());
         assertThat(clone.id()).isNotEqualTo(original.id());
         assertThat(cluster.api().nodes().require(original.id()).address())
                 .isEqualTo(original.address());
+    }
+
+    /// Records that the node's address was on a card that this host does not have.
+    private static Path loseCard(TestNode node) throws IOException {
+        return Files.writeString(
+                node.config().stateDir().resolve("interfaces"),
+                "%1$s gone0 aa %1$s %1$s".formatted(node.address()));
+    }
+
+    @Test
+    void aCopyTakesOverOnlyOnRequest() throws IOException {
+        TestNode copy = copy(cluster.addWorker());
+        loseCard(copy);
+        copy.start();
+        awaitAlert();
+        assertThat(isConnected(copy)).isFalse();
+        copy.stop();
+        Path order = Files.createFile(copy.config().stateDir().resolve("agent/take-over"));
+        start(copy);
+        assertThat(order).doesNotExist();
+        copy.stop();
+        start(copy);
+    }
+
+    @Test
+    void aCopyOfAManagerLeadsOnlyWithANewAddressUnderItsOwnName() throws IOException {
+        TestNode copy = copy(first);
+        Path cards = loseCard(copy);
+        copy.start();
+        assertThat(copy.membership().manager()).isEmpty();
+
+        Files.delete(cards); // as for a newly configured address
+        Path moved = copy.config().stateDir().resolve("agent/moved");
+        String name = Files.readString(moved);
+        Files.writeString(moved, "another");
+        copy.restart();
+        assertThat(copy.membership().manager()).isEmpty();
+
+        copy.stop();
+        Files.writeString(moved, name);
+        start(copy);
     }
 
     @Test

@@ -20,7 +20,12 @@ final class AddressFollower {
     private static final Logger LOG = LoggerFactory.getLogger(AddressFollower.class);
 
     /// @param address the last address in use
-    private record Seen(String device, String mac, String address) {}
+    /// @param trusted the last address that the node's own card had
+    private record Seen(String device, String mac, String address, String trusted) {
+        boolean isOn(Device other) {
+            return other.has(trusted) || other.mac().equals(mac);
+        }
+    }
 
     private final Path file;
 
@@ -33,8 +38,8 @@ final class AddressFollower {
             if (Files.exists(file)) {
                 for (String line : Files.readAllLines(file)) {
                     String[] words = line.split(" ", -1);
-                    if (words.length == 4) {
-                        known.put(words[0], new Seen(words[1], words[2], words[3]));
+                    if (words.length == 5) {
+                        known.put(words[0], new Seen(words[1], words[2], words[3], words[4]));
                     }
                 }
             }
@@ -52,17 +57,12 @@ final class AddressFollower {
             Device owner =
                     devices.stream().filter(each -> each.has(address)).findFirst().orElse(null);
             if (owner != null) {
-                next.put(address, new Seen(owner.name(), owner.mac(), address));
+                next.put(address, new Seen(owner.name(), owner.mac(), address, address));
             } else if (before != null) {
-                Seen now =
-                        findDevice(before, devices)
-                                .map(device ->
-                                        new Seen(
-                                                device.name(),
-                                                accepted ? device.mac() : before.mac(),
-                                                successor(before.address(), device)))
-                                .orElse(before);
-                next.put(address, now);
+                findDevice(before, devices)
+                        .map(device -> follow(before, device, accepted))
+                        .or(() -> Optional.of(before).filter(_ -> !accepted))
+                        .ifPresent(now -> next.put(address, now));
             }
         }
         if (!next.equals(known)) {
@@ -72,14 +72,20 @@ final class AddressFollower {
         return hasLostCard(devices);
     }
 
+    private static Seen follow(Seen before, Device device, boolean accepted) {
+        String address = successor(before.address(), device);
+        return accepted || before.isOn(device)
+                ? new Seen(device.name(), device.mac(), address, address)
+                : new Seen(device.name(), before.mac(), address, before.trusted());
+    }
+
     /// Whether an address is gone together with its network card, as on a copy of the disk.
     boolean hasLostCard(List<Device> devices) {
         return known.entrySet().stream()
                 .anyMatch(seen ->
                         devices.stream()
                                 .noneMatch(each ->
-                                        each.has(seen.getKey())
-                                                || each.mac().equals(seen.getValue().mac())));
+                                        each.has(seen.getKey()) || seen.getValue().isOn(each)));
     }
 
     String current(String configured) {
@@ -113,7 +119,14 @@ final class AddressFollower {
     private void save() {
         var text = new StringBuilder();
         known.forEach((address, seen) ->
-                text.append(String.join(" ", address, seen.device(), seen.mac(), seen.address()))
+                text.append(
+                                String.join(
+                                        " ",
+                                        address,
+                                        seen.device(),
+                                        seen.mac(),
+                                        seen.address(),
+                                        seen.trusted()))
                         .append('\n'));
         try {
             Files.createDirectories(file.resolveSibling(""));

@@ -1,7 +1,10 @@
 package belt.daemon.membership;
 
+import belt.agent.volume.LocalVolumes;
 import belt.daemon.config.OwnAddresses;
 import belt.daemon.join.JoinOrder;
+import belt.model.LocalVolume;
+import belt.model.VolumeIdentity;
 import belt.pki.storage.IdentityFolder;
 import belt.pki.tls.CurrentIdentity;
 import java.time.Duration;
@@ -41,7 +44,7 @@ public final class ClusterExit {
             endWork(nodeRoles.manager().isPresent());
             JoinOrder.remove(addresses.config());
             // A locked key is not left readable, and a clone must not rejoin as the original.
-            if (folder.managerKeys().unlockKey() == null && !nodeRoles.isClone()) {
+            if (folder.managerKeys().unlockKey() == null && !nodeRoles.mayBeClone()) {
                 identity.find().ifPresent(folder::retire);
             }
             forget();
@@ -65,14 +68,31 @@ public final class ClusterExit {
 
     /// Ends the node's tasks, and takes the cluster's networks out of its kernel.
     private void endWork(boolean asManager) throws InterruptedException {
+        if (nodeRoles.mayBeClone()) {
+            disownVolumes();
+        }
         WorkerRole leaving = nodeRoles.worker().orElse(null);
         if (leaving != null) {
             leaving.leave(asManager, LEAVING);
         } else {
             runtime.leaveNetworks();
         }
-        if (!nodeRoles.isClone()) { // the original still runs them
+        if (!nodeRoles.mayBeClone()) { // the original still runs them
             runtime.releaseProjects();
+        }
+    }
+
+    /// A clone's volumes have the identities of the original's, so their claims would follow the machine if it joined again.
+    private void disownVolumes() throws InterruptedException {
+        LocalVolumes disk = runtime.agentVolumes().orElse(null);
+        if (disk == null) {
+            return;
+        }
+        for (LocalVolume volume : disk.list().volumes()) {
+            VolumeIdentity copied = volume.identity();
+            if (copied != null) {
+                disk.markSuperseded(volume.name(), copied);
+            }
         }
     }
 

@@ -1,12 +1,11 @@
 package belt.daemon.membership;
 
 import belt.api.SessionMessage.Origin;
-import belt.core.Deadline;
+import belt.core.AtomicFile;
 import belt.daemon.config.OwnAddresses;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -15,29 +14,60 @@ import org.slf4j.LoggerFactory;
 final class MachineOrigin {
     private static final Logger LOG = LoggerFactory.getLogger(MachineOrigin.class);
 
-    /// How long a disk on other hardware leaves the original to return.
-    private static final Duration ORIGINAL_GRACE = Duration.ofMinutes(5);
-
     private final OwnAddresses addresses;
     private final Path marker;
-    private final Deadline grace = Deadline.in(ORIGINAL_GRACE);
+
+    /// Contains the name under which the disk first started on other hardware.
+    private final Path moved;
+
     private volatile boolean clone;
 
+    /// A new address in the configuration says that this machine is the node, unless it comes with another name.
+    private volatile boolean renamed;
+
     /// @param directory is deleted when the node leaves the cluster
-    MachineOrigin(OwnAddresses addresses, Path directory) {
+    /// @param name the host name in the configuration
+    MachineOrigin(OwnAddresses addresses, Path directory, String name) {
         this.addresses = addresses;
         this.marker = directory.resolve("clone");
+        this.moved = directory.resolve("moved");
+        Path order = directory.resolve("take-over");
+        try {
+            if (Files.deleteIfExists(order)) {
+                LOG.warn("this machine takes over the node, as requested by {}", order);
+                Files.deleteIfExists(marker);
+                admitted();
+            } else if (Files.exists(moved)) {
+                renamed = !Files.readString(moved).equals(name);
+            } else if (addresses.isOnOtherHardware()) {
+                AtomicFile.of(moved).write(name);
+            }
+        } catch (IOException e) {
+            LOG.error("cannot update {}: {}", directory, e.toString());
+        }
         this.clone = Files.exists(marker);
-        if (current() != Origin.ORIGINAL) {
+        if (!isOriginal()) {
             LOG.warn("{}", problem());
         }
     }
 
+    /// Time never changes the result: an original that is silent may only be cut off, and still accept writes.
     Origin current() {
         if (clone) {
             return Origin.CLONE;
         }
-        return addresses.isOnOtherHardware() && !grace.passed() ? Origin.MOVED : Origin.ORIGINAL;
+        return renamed || addresses.isOnOtherHardware() ? Origin.MOVED : Origin.ORIGINAL;
+    }
+
+    /// Makes the present hardware the node's own.
+    void admitted() {
+        addresses.acceptHardware();
+        renamed = false;
+        try {
+            Files.deleteIfExists(moved);
+        } catch (IOException e) {
+            LOG.error("cannot remove {}: {}", moved, e.toString());
+        }
     }
 
     boolean isOriginal() {
@@ -49,9 +79,7 @@ final class MachineOrigin {
         return switch (current()) {
             case ORIGINAL -> "";
             case MOVED ->
-                    "this node has another network card and address, and waits "
-                            + ORIGINAL_GRACE.toMinutes()
-                            + " minutes for its original machine; see belt help node-identity";
+                    "this machine has neither the node's network card nor its address, so it may be a clone and runs no tasks; see belt help node-identity";
             case CLONE ->
                     "this machine is a clone of another node and runs no tasks; see belt help node-identity";
         };

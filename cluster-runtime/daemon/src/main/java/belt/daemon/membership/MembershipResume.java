@@ -66,7 +66,7 @@ public final class MembershipResume {
     private void resume(NodeIdentity found) throws InterruptedException {
         identity.replace(found);
         nodeRoles.startWorker(List.of());
-        if (found.role() == CertificateRole.MANAGER && !nodeRoles.isClone()) {
+        if (found.role() == CertificateRole.MANAGER) {
             resumeManager();
         }
         membership.set(LocalState.ACTIVE);
@@ -98,8 +98,25 @@ public final class MembershipResume {
         }
     }
 
+    private void retryManager(WorkerRole waiting) {
+        if (nodeRoles.worker().equals(Optional.of(waiting))
+                && nodeRoles.manager().isEmpty()
+                && identity.get().role() == CertificateRole.MANAGER) {
+            try {
+                resumeManager();
+            } catch (InterruptedException _) {
+                Thread.currentThread().interrupt();
+            }
+        }
+    }
+
     private void resumeManager() throws InterruptedException {
         WorkerRole activeRole = nodeRoles.worker().orElseThrow();
+        if (nodeRoles.mayBeClone()) {
+            // It must neither vote nor lead. After a boot, the network card may only be late.
+            activeRole.retry(() -> membership.changeLater(() -> retryManager(activeRole)));
+            return;
+        }
         var question =
                 new RoleQuery(nodeRoles.client(), identity, clock, addresses.config().site());
         switch (question.ask(activeRole.agent().managers()).orElse(null)) {

@@ -1,5 +1,6 @@
 package belt.daemon.membership;
 
+import belt.api.SessionMessage;
 import belt.api.SessionMessage.ManagerAddress;
 import belt.core.BeltException;
 import belt.daemon.config.DaemonConfig;
@@ -85,8 +86,9 @@ public final class NodeRoles implements AutoCloseable {
         return Optional.ofNullable(worker);
     }
 
-    boolean isClone() {
-        return worker().filter(WorkerRole::isClone).isPresent();
+    /// Whether another machine may be this node.
+    boolean mayBeClone() {
+        return worker().filter(role -> role.origin() != SessionMessage.Origin.ORIGINAL).isPresent();
     }
 
     public ManagerRole requireManager() {

@@ -88,7 +88,7 @@ public final class WorkerRole implements AgentListener, AutoCloseable {
         this.runtime = runtime;
         this.retryPause = config.timers().roleRetry();
         this.journal = FileJournal.open(folder(config));
-        this.origin = new MachineOrigin(owner.addresses(), folder(config));
+        this.origin = new MachineOrigin(owner.addresses(), folder(config), config.hostname());
         var id = new NodeId(owner.identity().get().nodeId());
         this.attachments = new AttachmentRequests(this::send);
         this.agent =
@@ -204,10 +204,6 @@ public final class WorkerRole implements AgentListener, AutoCloseable {
         return raft;
     }
 
-    MachineOrigin machine() {
-        return origin;
-    }
-
     AccessFollower access() {
         return trust.access();
     }
@@ -309,7 +305,7 @@ public final class WorkerRole implements AgentListener, AutoCloseable {
 
     @Override
     public void connected(SessionMessage.Welcome welcome) {
-        owner.addresses().acceptHardware();
+        origin.admitted();
         runtime.heartbeat(welcome.heartbeat());
         warnings.connected();
         members.connected();

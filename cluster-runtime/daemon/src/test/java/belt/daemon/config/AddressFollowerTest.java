@@ -44,6 +44,14 @@ class AddressFollowerTest {
     }
 
     @Test
+    void aResizeAfterAnAddressChangeIsTheSameMachine() {
+        boot(false, "aa", "10.0.0.5");
+        boot(false, "aa", "10.0.0.8");
+        assertThat(boot(false, "bb", "10.0.0.8")).isEqualTo("10.0.0.8");
+        assertThat(boot(false, "bb", "10.0.0.9")).isEqualTo("10.0.0.9");
+    }
+
+    @Test
     void anInterfaceThatComesUpLateIsRecognizedBeforeTheNextUpdate() {
         boot(false, "aa", "10.0.0.5");
         var follower = new AddressFollower(directory.resolve("interfaces"));

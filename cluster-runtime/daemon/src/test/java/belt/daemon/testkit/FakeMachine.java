@@ -24,6 +24,7 @@ import belt.model.NodeId;
 import belt.model.NodeVolumes;
 import belt.model.Platform;
 import belt.model.Resources;
+import belt.model.VolumeIdentity;
 import belt.overlay.diagnosis.NodeDiagnosis;
 import belt.pki.tls.CurrentIdentity;
 import java.nio.charset.StandardCharsets;
@@ -34,7 +35,9 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -67,6 +70,9 @@ public final class FakeMachine {
     private volatile boolean keepsImages;
     private volatile Optional<AdoptionApi.Adoptions> adoptions = Optional.empty();
     private volatile Optional<LocalVolumes> disk = Optional.empty();
+
+    /// The copies that the node has marked as outdated.
+    public final Set<VolumeIdentity> superseded = ConcurrentHashMap.newKeySet();
 
     FakeMachine(String name, FakeExecutor executor) {
         this.name = name;
@@ -154,7 +160,7 @@ public final class FakeMachine {
 
     /// What it finds on its disk whenever it looks; nothing unless set.
     public FakeMachine holding(Supplier<NodeVolumes> content) {
-        disk = Optional.of(new ListedVolumes(content));
+        disk = Optional.of(new ListedVolumes(content, superseded));
         return this;
     }
 

@@ -5,10 +5,12 @@ import belt.model.NodeVolumes;
 import belt.model.VolumeIdentity;
 import belt.model.VolumeWriters;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Supplier;
 
 /// A disk whose content a test supplies. It has no staged copies and stores no identities.
-record ListedVolumes(Supplier<NodeVolumes> content) implements LocalVolumes {
+record ListedVolumes(Supplier<NodeVolumes> content, Set<VolumeIdentity> superseded)
+        implements LocalVolumes {
     @Override
     public NodeVolumes list() {
         NodeVolumes held = content.get();
@@ -24,7 +26,9 @@ record ListedVolumes(Supplier<NodeVolumes> content) implements LocalVolumes {
     public void identify(String volume, VolumeIdentity identity) {}
 
     @Override
-    public void markSuperseded(String volume, VolumeIdentity identity) {}
+    public void markSuperseded(String volume, VolumeIdentity identity) {
+        superseded.add(identity);
+    }
 
     @Override
     public boolean activate(String volume, VolumeIdentity identity) {
