@@ -58,6 +58,7 @@ public record DesiredState(NetworkTable table, Host host, PortGuard ports) {
         for (ServiceKey key : affectedObjects.services()) {
             if (key.network().equals(id)) {
                 inside.targets(key, of(owners, key));
+                new ProxyRules(table, host, ingress).add(key, of(owners, key));
             }
         }
         for (PortKey key : affectedObjects.ports()) {

@@ -3,19 +3,20 @@ package belt.overlay.kernel;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import belt.api.NetworkMessage.Endpoint;
+import belt.api.NetworkMessage.EndpointKey;
 import belt.api.NetworkMessage.Gateway;
 import belt.api.NetworkMessage.MeshPort;
 import belt.linux.NetNamespace;
 import belt.model.Network;
 import belt.model.NetworkAttachment;
 import belt.model.Protocol;
+import belt.model.ServiceId;
 import belt.overlay.desired.MeshEntrance;
 import java.net.Socket;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ProxyEntryIT {
     private static final String OLD = "oldoldoldoldoldoldoldoldo";
     private static final String NEW = "newnewnewnewnewnewnewnewn";
+    private static final ServiceId OTHER = new ServiceId("other".repeat(5));
 
     /// A proxy on another node that no longer exists.
     private static final Endpoint GONE =
@@ -66,10 +68,14 @@ class ProxyEntryIT {
     }
 
     private KernelNetworks start() {
+        return start(1);
+    }
+
+    private KernelNetworks start(int number) {
         return new KernelNetworks(
-                TwoNodes.host(1),
+                TwoNodes.host(number),
                 _ -> true,
-                new TunnelKeys(folder.resolve("keys"), Clock.systemUTC()),
+                new TunnelKeys(folder.resolve("keys" + number), Clock.systemUTC()),
                 new NetworkNamespaces.Listener() {
                     @Override
                     public void opened(Network network, NetNamespace namespace) {}
@@ -79,26 +85,27 @@ class ProxyEntryIT {
                 });
     }
 
-    private void announce(Endpoint... proxies) throws Exception {
-        networks.apply(
+    private void announce(Endpoint... tasks) throws Exception {
+        announce(networks, tasks);
+    }
+
+    private static void announce(KernelNetworks to, Endpoint... tasks) throws Exception {
+        to.apply(
                         Tables.full(
                                 List.of(Tables.network(Tables.INGRESS, 4096, true, "10.60.0.0/24")),
-                                List.of(proxies),
+                                List.of(tasks),
                                 List.of(),
-                                Stream.of(80, 443)
-                                        .map(port ->
-                                                new MeshPort(
-                                                        port,
-                                                        Protocol.TCP,
-                                                        Tables.WEB,
-                                                        port,
-                                                        false,
-                                                        List.of(),
-                                                        false,
-                                                        true))
-                                        .toList(),
+                                List.of(
+                                        proxyPort(80),
+                                        proxyPort(443),
+                                        new MeshPort(
+                                                8080, Protocol.TCP, OTHER, 80, false, List.of())),
                                 List.of(new Gateway(1, "10.9.0.1"), new Gateway(2, "10.9.0.2"))))
                 .get(30, TimeUnit.SECONDS);
+    }
+
+    private static MeshPort proxyPort(int port) {
+        return new MeshPort(port, Protocol.TCP, Tables.WEB, port, false, List.of(), false, true);
     }
 
     private Endpoint runProxy(String task, String address) throws Exception {
@@ -119,6 +126,56 @@ class ProxyEntryIT {
         for (int i = 0; i < 2; i++) {
             assertThat(Lab.ask(client, "10.9.0.1", 80)).endsWith(task + " " + TwoNodes.CLIENT);
             assertThat(Lab.ask(client, "fd09::1", 80)).endsWith(task + " fd09:0:0:0:0:0:0:100");
+        }
+    }
+
+    @Test
+    void aNodeWithoutProxyAndBeltdReachesTheReplacement() throws Exception {
+        lab.host("n2", "10.9.0.2");
+        announce();
+        Endpoint old = runProxy(OLD, "10.60.0.11");
+        announce(old);
+        // another service's task, which later has the address of the replaced proxy
+        var other =
+                new Endpoint(
+                        new EndpointKey(Tables.INGRESS, "other"),
+                        old.node(),
+                        old.host(),
+                        old.addresses(),
+                        OTHER,
+                        List.of(),
+                        true,
+                        "",
+                        null);
+        try (KernelNetworks stopped = start(2)) {
+            announce(stopped, old, other);
+        }
+        try (Socket download = Lab.connect(client, "10.9.0.2", 443)) {
+            Endpoint next = runProxy(NEW, "10.60.0.12");
+            announce(next, other);
+            Lab.exchange(download, 100_000);
+            assertThat(Lab.ask(client, "10.9.0.2", 80)).endsWith(NEW + " " + TwoNodes.CLIENT);
+
+            Lab.command(
+                            client,
+                            "nft",
+                            "add table ip t; add chain ip t c { type filter hook output priority 0; }; add rule ip t c ip dscp set 0x2b")
+                    .output();
+            assertThat(Lab.ask(client, "10.9.0.2", 8080))
+                    .as("a client that sets the tag")
+                    .endsWith(OLD + " " + TwoNodes.CLIENT);
+
+            networks.leave(OLD);
+            announce(next);
+            try (Socket later = Lab.connect(client, "10.9.0.2", 443)) {
+                Lab.exchange(later, 100_000);
+            }
+            assertThat(networks.reconcile()).isZero();
+        } finally {
+            try (KernelNetworks restarted = start(2)) {
+                announce(restarted);
+                restarted.apply(Tables.nothing()).get(30, TimeUnit.SECONDS);
+            }
         }
     }
 
