@@ -21,7 +21,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Chooses the addresses to publish. Any node can receive visitors, because the routing mesh forwards them to a proxy. Used by one thread.
+/// Chooses the addresses to publish. A node without a proxy is a last resort, because it hides the addresses of IPv6 visitors.
+/// Used by one thread.
 final class AddressSelector {
     /// The node label that overrides a node's addresses with a comma-separated list. Any other value, such as `none`, excludes the node.
     static final String LABEL = "belt.dns.addresses";
@@ -42,11 +43,11 @@ final class AddressSelector {
     private static final Comparator<Candidate> FITNESS =
             Comparator.comparing(Candidate::leavingSince)
                     .thenComparing(each -> each.node().spec().availability() == Availability.DRAIN)
-                    .thenComparing(each -> !each.published() && !each.warm());
+                    .thenComparing(each -> !each.published() && !each.warm())
+                    .thenComparing(each -> !each.runsProxy());
 
     private static final Comparator<Candidate> PREFERENCE =
-            Comparator.comparing((Candidate each) -> !each.runsProxy())
-                    .thenComparing(each -> !each.published())
+            Comparator.comparing((Candidate each) -> !each.published())
                     .thenComparingLong(each -> each.node().number());
 
     private final Map<NodeId, Instant> readySince = new HashMap<>();

@@ -10,12 +10,14 @@ import belt.model.ResourceChange;
 import belt.model.ServiceId;
 import belt.model.dns.DnsStatus;
 import belt.model.dns.DnsWithdrawal;
+import belt.model.route.ProxyLabels;
 import belt.model.state.AcmeOrder;
 import belt.store.Action;
 import belt.store.SoftChange;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -66,6 +68,23 @@ abstract class DnsKeeperContract {
         dns.pass();
         assertPublished(HOST, 2, 3);
         assertThat(dns.problem(HOST)).contains("no healthy node");
+    }
+
+    @Test
+    void publishesNodesWithoutAProxyOnlyAsALastResort() throws IOException {
+        dns.cluster.propose(
+                new Action.SetNodeSpec(
+                        dns.node(3),
+                        dns.cluster
+                                .node(dns.node(3))
+                                .spec()
+                                .withLabels(Map.of(ProxyLabels.NODE, "true")),
+                        Action.ANY_VERSION));
+        dns.route(HOST);
+        assertPublished(HOST, 3);
+        dns.cluster.down(dns.node(3));
+        dns.pass();
+        assertPublished(HOST, 1, 2);
     }
 
     @Test
