@@ -44,7 +44,7 @@ record ProxyConfig(
     /// Omits the query, which often contains tokens.
     private static final String LOG_FORMAT =
             """
-            log-format '{"client":"%[var(txn.client)]","peer":"%ci","host":"%[var(txn.host),bytes(0,255),json(utf8s)]",\
+            log-format '{"client":"%[CLIENT]","peer":"%ci","host":"%[var(txn.host),bytes(0,255),json(utf8s)]",\
             "method":"%[var(txn.method),json(utf8s)]","path":"%[var(txn.path),json(utf8s)]","status":%ST,"bytes":%B,"ms":%Ta,"state":"%ts"}'\
             """;
 
@@ -76,7 +76,7 @@ record ProxyConfig(
 
     private String backends(String name, RouteTable.Entry entry) {
         Route route = entry.route();
-        var lines = new ArrayList<>(access.backendRules(route.protection()));
+        var lines = new ArrayList<>(access.backendRules(route.protection(), client()));
         if (!route.redirect().isEmpty()) {
             lines.add(
                     "http-request redirect code 308 prefix %s://%s"
@@ -138,7 +138,7 @@ record ProxyConfig(
         if (settings.accessLog()) {
             lines.add("log stdout len 16384 format raw daemon");
             lines.add("option dontlognull");
-            lines.add(LOG_FORMAT);
+            lines.add(LOG_FORMAT.replace("CLIENT", client()));
             lines.add("http-request set-var(txn.method) method");
             lines.add("http-request set-var(txn.path) path,bytes(0,1024)");
         }
@@ -155,13 +155,12 @@ record ProxyConfig(
                             + "[A-Za-z0-9_-]+$ }");
         }
         lines.addAll(
-                RouteAccess.frontendRules(
+                ProtectedPaths.frontendRules(
                         table.entries().stream()
                                 .map(RouteTable.Entry::route)
                                 .filter(Route::isProtected)
-                                .map(ProxyConfig::hostTest)
-                                .distinct()
-                                .toList()));
+                                .toList(),
+                        ProxyConfig::hostTest));
         lines.addAll(routing(tls));
         return section("frontend " + scheme, lines);
     }
@@ -169,9 +168,9 @@ record ProxyConfig(
     /// The client is the last address in the chain that is not a trusted proxy. Anything before it could be forged.
     private List<String> forwardedHeaders(String scheme) {
         var lines = new ArrayList<String>();
-        lines.add("http-request set-var(txn.client) src");
         String setScheme = "http-request set-header X-Forwarded-Proto ";
         if (lines.addAll(acl("trusted var(txn.client) -m ip", settings.trustedProxies()))) {
+            lines.add("http-request set-var(txn.client) src");
             lines.add("http-request set-var(txn.scheme) str(" + scheme + ")");
             lines.add(
                     "http-request set-var(txn.scheme) str(https) if trusted { req.hdr(x-forwarded-proto,-1) -i -m str https }");
@@ -188,8 +187,13 @@ record ProxyConfig(
         lines.add("http-request del-header Forwarded");
         lines.add("http-request del-header X-Forwarded-Host");
         lines.add("http-request del-header X-Real-IP");
-        lines.add("http-request set-header X-Forwarded-For %[var(txn.client)]");
+        lines.add("http-request set-header X-Forwarded-For %[" + client() + "]");
         return lines;
+    }
+
+    /// The expression for the client's address.
+    private String client() {
+        return settings.trustedProxies().isEmpty() ? "src" : "var(txn.client)";
     }
 
     /// One line for each range, because HAProxy limits the words in a line.
@@ -244,7 +248,7 @@ record ProxyConfig(
             lines.add("acl " + name + " path " + route.path());
             lines.add("acl " + name + " path_beg " + route.path() + "/");
             if (route.isProtected()) {
-                lines.add(RouteAccess.pathRule(name, route));
+                lines.add(ProtectedPaths.pathRule(name, route));
             }
             condition += " " + name;
         }

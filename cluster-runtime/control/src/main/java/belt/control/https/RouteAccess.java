@@ -4,12 +4,10 @@ import belt.control.ops.RouteChecks;
 import belt.model.FileKind;
 import belt.model.route.PasswordFile;
 import belt.model.route.Protection;
-import belt.model.route.Route;
 import belt.store.SystemState;
 import belt.store.View;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -66,12 +64,12 @@ record RouteAccess(SortedMap<String, UserList> users) {
     }
 
     /// The first rules of a route's backend. Probes are exempt, because they never see the response.
-    List<String> backendRules(Protection protection) {
+    ///
+    /// @param client the expression for the client's address
+    List<String> backendRules(Protection protection, String client) {
         var lines = new ArrayList<String>();
         String unless = " unless { fe_name probe } || ";
-        protection
-                .allow()
-                .forEach(range -> lines.add("acl allowed var(txn.client) -m ip " + range));
+        protection.allow().forEach(range -> lines.add("acl allowed " + client + " -m ip " + range));
         if (!lines.isEmpty()) {
             lines.add("http-request deny" + unless + "allowed");
         }
@@ -88,34 +86,5 @@ record RouteAccess(SortedMap<String, UserList> users) {
             lines.add("http-request deny deny_status 503");
         }
         return lines;
-    }
-
-    /// Applications read `//admin`, `/%61dmin` or `/x/../admin` as `/admin`, so these must not pass through a public route of the same host.
-    ///
-    /// @param hostTests match the hosts that have a protected route
-    static List<String> frontendRules(List<String> hostTests) {
-        if (hostTests.isEmpty()) {
-            return List.of();
-        }
-        var lines = new ArrayList<String>();
-        hostTests.forEach(test -> lines.add("acl protected " + test));
-        String reject = "http-request deny deny_status 400 if ";
-        lines.add(reject + "{ req.hdr_cnt(host) gt 1 }");
-        // Each substitution copies the path, so many of them in a long path would stall the proxy.
-        lines.add(reject + "protected { path,length gt 8192 }");
-        lines.add(
-                "http-request set-var(txn.canonical) 'path,url_dec,lower,regsub(\"\\\\x5c\",/,g),regsub(\";[^/]*\",,g),regsub(//+,/,g)' if protected");
-        lines.add(reject + "protected !{ var(txn.canonical) -m beg / }");
-        lines.add(reject + "protected { var(txn.canonical) -m reg '/[.][.]?(/|$)' }");
-        // Servlet containers strip parameters before decoding, and read `/;%2fx/admin` as `/admin`.
-        lines.add(reject + "protected { path_reg -i ';[^/;]*(%2f|%5c|\\x5c)' }");
-        lines.add(reject + "protected { path_sub %00 '#' }");
-        return lines;
-    }
-
-    /// Extends the ACL of a protected route's path to its other spellings.
-    static String pathRule(String acl, Route route) {
-        return "acl %s var(txn.canonical),concat(/) -m beg %s/"
-                .formatted(acl, route.path().toLowerCase(Locale.ROOT));
     }
 }

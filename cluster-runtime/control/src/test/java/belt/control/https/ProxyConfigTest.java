@@ -19,6 +19,7 @@ import belt.store.Action;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
@@ -26,10 +27,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.Callable;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -45,12 +50,16 @@ class ProxyConfigTest {
     private static final String APPLICATION =
             """
 
+            global
+                # Otherwise the kernel would hold a slow visitor's download instead of the proxy.
+                tune.sndbuf.client 32768
+
             frontend application
                 bind 127.0.0.1:8001
                 bind 127.0.0.1:8002 proto h2
                 http-request return status 503 if { path /broken }
                 http-request return status 200 hdr set-cookie "%[req.fhdr(cookie)]" content-type text/plain string ok if { path /cookie }
-                http-request return status 200 content-type text/plain lf-string "%[req.fhdr(x-forwarded-for)] %[req.fhdr(x-forwarded-proto)] %[fc_http_major]%[req.fhdr(authorization)]"
+                http-request return status 200 content-type text/plain lf-string "%[req.fhdr(x-forwarded-for)] %[req.fhdr(x-forwarded-proto)] %[fc_http_major]%[req.fhdr(authorization)]%[req.fhdr(x-original-url)]"
             """;
 
     private final RoutedCluster world = new RoutedCluster();
@@ -131,7 +140,7 @@ class ProxyConfigTest {
                                 "PROXY_ROOT",
                                 folder.toString(),
                                 "PROXY_BUFFERS",
-                                "1000",
+                                "200",
                                 "PROXY_STREAMS",
                                 "24"));
         Process started = builder.start();
@@ -322,22 +331,40 @@ class ProxyConfigTest {
                 "users",
                 "# staff\r\nada:$2y$05$abcdefghijklmnopqrstuupx2xBUC4954936wVIjyyPHmUBFu0wCW\r\nbob:$6$salt$EKAzVF.D6h/HjyB3m.bchRrU8x4BmDjdVW.Mar1CP.PWMfkTUFpdVl3Hqj8DLdTLt08675by/tnwtv3Cu7Q4m/\n");
         route("admin", "host=plain.test path=/admin port=8001 https=false basic_auth=users");
+        String longPath = "/v".repeat(100);
+        route(
+                "long",
+                "host=plain.test path=" + longPath + " port=8001 https=false allow=192.0.2.1");
         route("keys", "host=plain.test path=/Admin/keys port=8001 https=false allow=192.0.2.1");
         start(ProxySettings.DEFAULT);
         assertThat(world.configuration()).doesNotContain("$2y$");
         for (String user : List.of("ada:open sesame", "bob:other")) {
             assertThat(curl("-u", user, "http://plain.test/admin")).isEqualTo("127.0.0.1 http 1");
         }
+        assertThat(curl("-HX-Original-URL: /admin", "http://plain.test/"))
+                .isEqualTo("127.0.0.1 http 1");
+        assertThat(curl("-i", "-HHost: plain.test:80/admin?", "http://plain.test/"))
+                .startsWith("HTTP/1.1 400");
+        assertThat(curl("https://a.shop.test//x/admin")).isEqualTo("127.0.0.1 https 1");
         assertThat(curl("-i", "-uada:other", "http://plain.test/admin")).startsWith("HTTP/1.1 401");
         Map.of(
                         401,
-                        "/admin /admin/x /admin?a //admin /%61dmin /ADMIN /admin;a/x /;/admin /admin%2fx /\\admin http://plain.test/admin",
+                        "/admin /admin/x /admin?a /ADMIN /admin.json /admin. /index.php/admin /admin/x//a%2fb;c http://plain.test/admin",
                         400,
-                        "/x/../admin /./admin /x/%2e%2e/admin /x/..;/admin /admin%00 /%61dmin/%zz /admin#a /;%2Fx/admin /;a;%5cx/admin /;\\x/admin",
+                        String.join(
+                                " ",
+                                "//admin //x/admin ///x/admin /\\x/admin /%2fx/admin /%09/x/admin http://plain.test//x/admin x/admin",
+                                "/%61dmin /%2561dmin /%25%36%31dmin /%u0061dmin /%61dmin/%zz /adm%C4%B1n /%ef%bd%81dmin /%c1%a1dmin",
+                                "/admin;a/x /;/admin /;%2Fx/admin /;a;%5cx/admin /;\\x/admin /admin%2fx /\\admin /index.ph%70/admin",
+                                "/admin%00 /admin#a /admin%3f /admin%20 /%20admin /ad%0amin /admin\u00a0 /admin::$DATA",
+                                "/x/../admin /./admin /x/%2e%2e/admin /x/..;/admin /x/%252e%252e/admin /x%252f..%252fadmin /x/.%09./admin /x\\..\\admin",
+                                "/admin//keys /admin./keys /admin/%e2%84%aaeys",
+                                "/x".repeat(20_000) + "/../admin",
+                                longPath + "%20"),
                         403,
-                        "/Admin/keys /admin/keys",
+                        "/Admin/keys /admin/keys " + longPath,
                         200,
-                        "/ /administrator /x/admin /a..b /a;b/c%2fd /%c3%a4 /?a=%zz/../")
+                        "/ /administrator /admin-help /x/admin /a..b /x;b/c%2fd /%c3%a4 /a%c3%b1o /a%20b /@ada /100%25 /x/http://y /.well-known/x /index.php/x /?a=%zz/../")
                 .forEach((status, paths) ->
                         assertThat(paths.split(" "))
                                 .allSatisfy(path ->
@@ -354,6 +381,75 @@ class ProxyConfigTest {
                                 new ProbeRequest("plain.test", "/admin", BackendProtocol.HTTP)
                                         .text()))
                 .startsWith("HTTP/1.1 204");
+    }
+
+    @Test
+    void slowVisitorsWaitWhenTheyOutnumberTheBuffers() throws Exception {
+        int visitors = 250;
+        byte[] file = new byte[384 << 10];
+        route("files", "host=files.test port=8004 https=false");
+        try (var threads = Executors.newVirtualThreadPerTaskExecutor();
+                var backend =
+                        new ServerSocket(port(8004), visitors, InetAddress.getLoopbackAddress())) {
+            var _ =
+                    threads.submit(() -> {
+                        while (true) {
+                            Socket connection = backend.accept();
+                            var _ = threads.submit(() -> respond(connection, file));
+                        }
+                    });
+            start(ProxySettings.DEFAULT);
+            Callable<Integer> visitor = this::downloadSlowly;
+            for (Future<Integer> received :
+                    threads.invokeAll(Collections.nCopies(visitors, visitor))) {
+                assertThat(received.get()).isGreaterThan(file.length);
+            }
+        }
+    }
+
+    private static boolean respond(Socket connection, byte[] file) throws IOException {
+        try (connection) {
+            boolean requested = connection.getInputStream().read(new byte[4096]) > 0;
+            if (requested) {
+                connection
+                        .getOutputStream()
+                        .write("HTTP/1.0 200 OK\r\n\r\n".getBytes(StandardCharsets.UTF_8));
+                connection.getOutputStream().write(file);
+            }
+            return requested;
+        }
+    }
+
+    /// @return the size of the response
+    private int downloadSlowly() throws IOException, InterruptedException {
+        try (var socket = new Socket()) {
+            socket.setReceiveBufferSize(32_768);
+            socket.setSoTimeout(60_000);
+            socket.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), port(80)));
+            socket.getOutputStream()
+                    .write(
+                            "GET / HTTP/1.0\r\nHost: files.test\r\n\r\n"
+                                    .getBytes(StandardCharsets.UTF_8));
+            Thread.sleep(Duration.ofSeconds(1)); // the visitor's slowness
+            return socket.getInputStream().readAllBytes().length;
+        }
+    }
+
+    @Test
+    void refusesAnHaproxyWithoutLua() throws Exception {
+        route("plain", "host=plain.test https=false");
+        world.keepProxy();
+        Path program =
+                Files.writeString(
+                        folder.resolve("haproxy"),
+                        "#!/bin/sh\necho 'Feature list : +EPOLL -LUA +NS'\n");
+        assertThat(program.toFile().setExecutable(true)).isTrue();
+        var builder =
+                new ProcessBuilder(world.proxy().spec().container().command())
+                        .redirectError(folder.resolve("log").toFile());
+        builder.environment().put("PATH", folder + ":/usr/bin:/bin");
+        assertThat(builder.start().waitFor()).isEqualTo(1);
+        assertThat(read("log")).contains("haproxy was built without Lua");
     }
 
     @Test
