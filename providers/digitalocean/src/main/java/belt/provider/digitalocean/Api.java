@@ -1,6 +1,8 @@
 package belt.provider.digitalocean;
 
 import belt.core.BeltException;
+import belt.core.Fanout;
+import belt.core.Outcome;
 import belt.core.Secret;
 import belt.provider.ProviderProblem;
 import belt.provider.Surroundings;
@@ -12,9 +14,11 @@ import com.google.gson.JsonPrimitive;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import org.apache.http.client.methods.CloseableHttpResponse;
 import org.apache.http.client.methods.RequestBuilder;
 import org.apache.http.entity.ContentType;
@@ -25,6 +29,7 @@ import org.jspecify.annotations.Nullable;
 /// Calls that the vendor's client lacks or whose responses it cannot parse (ADR 0120), over the same HTTP client.
 final class Api {
     static final int PAGE = 200;
+    private static final int PARALLEL_PAGES = 5;
     private static final int TRIES = 4;
     private static final Duration PAUSE = Duration.ofSeconds(1);
 
@@ -67,22 +72,59 @@ final class Api {
     ///
     /// @param path with or without a query
     /// @param name the list's field
+    /// @param read is called from several threads
     <T> List<T> all(String path, String name, Function<JsonObject, T> read)
             throws InterruptedException {
         var all = new ArrayList<T>();
-        for (int page = 1; ; page++) {
-            String url =
-                    path + (path.contains("?") ? "&" : "?") + "per_page=" + PAGE + "&page=" + page;
-            JsonObject answer = get(url);
-            List<JsonElement> some = list(answer, name, path);
-            try {
-                some.forEach(each -> all.add(read.apply(each.getAsJsonObject())));
-            } catch (RuntimeException e) {
-                throw readFailure(path, e);
-            }
-            if (!hasNext(answer) && (some.size() < PAGE || all.size() >= total(answer))) {
+        Page<T> page = page(path, 1, name, read);
+        var jobs =
+                IntStream.rangeClosed(2, Math.ceilDiv(page.total(), PAGE))
+                        .mapToObj(number ->
+                                new Fanout.Job<>(path, () -> page(path, number, name, read)))
+                        .toList();
+        var ahead = new ArrayDeque<Outcome<Page<T>>>();
+        if (jobs.size() > 1) {
+            ahead.addAll(new Fanout(PARALLEL_PAGES).run(jobs));
+        }
+        for (int next = 2; ; next++) {
+            all.addAll(page.items());
+            int total = page.total();
+            if (!page.hasNext() && (page.items().size() < PAGE || all.size() >= total)) {
                 return all;
             }
+            // A page that was read before the list grew could leave a gap after its predecessor.
+            page =
+                    switch (ahead.poll()) {
+                        case Outcome.Failed<Page<T>>(_, var problem) -> throw problem;
+                        case Outcome.Done<Page<T>>(_, var early) when early.total() >= total ->
+                                early;
+                        case null, default -> page(path, next, name, read);
+                    };
+        }
+    }
+
+    private record Page<T>(List<T> items, int total, boolean hasNext) {}
+
+    private <T> Page<T> page(String path, int number, String name, Function<JsonObject, T> read)
+            throws InterruptedException {
+        JsonObject answer =
+                get(
+                        path
+                                + (path.contains("?") ? "&" : "?")
+                                + "per_page="
+                                + PAGE
+                                + "&page="
+                                + number);
+        try {
+            return new Page<>(
+                    list(answer, name, path).stream()
+                            .map(JsonElement::getAsJsonObject)
+                            .map(read)
+                            .toList(),
+                    total(answer),
+                    hasNext(answer));
+        } catch (RuntimeException e) {
+            throw readFailure(path, e);
         }
     }
 

@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -50,6 +51,15 @@ class DigitalOceanListingTest {
 
     private List<String> names(Selection selection) throws InterruptedException {
         return bed.provider.list(selection).stream().map(Machine::name).sorted().toList();
+    }
+
+    @Test
+    void readsManyPagesCompletely() throws InterruptedException {
+        List<String> all = IntStream.range(1000, 2300).mapToObj(i -> "web" + i).toList();
+        all.forEach(name -> bed.ocean.addDroplet(name, "belt", "belt:cluster:other"));
+        bed.clock.advance(Duration.ofMinutes(2));
+
+        assertThat(names(Selection.everythingOfBelt())).isEqualTo(all);
     }
 
     @Test
