@@ -144,8 +144,11 @@ public final class KnownHosts {
                 // another process was faster
             }
         }
-        byte[] before = Files.readAllBytes(file);
-        boolean open = before.length > 0 && before[before.length - 1] != '\n';
+        boolean open;
+        try (var channel = FileChannel.open(file)) {
+            var end = ByteBuffer.allocate(1);
+            open = channel.read(end, Math.max(0, channel.size() - 1)) == 1 && end.get(0) != '\n';
+        }
         var bytes = ByteBuffer.wrap(((open ? "\n" : "") + line + "\n").getBytes(US_ASCII));
         try (var channel = FileChannel.open(file, StandardOpenOption.APPEND)) {
             while (bytes.hasRemaining()) {

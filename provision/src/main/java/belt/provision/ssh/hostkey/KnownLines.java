@@ -17,22 +17,23 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/// The text of a known_hosts, parsed and indexed by host: with thousands of machines no question may read all lines. Immutable.
+/// The text of a known_hosts, parsed and indexed by host: with thousands of machines no question may read all lines.
+/// Thread-safe: lines are only added, under the object's monitor.
 final class KnownLines {
     static final KnownLines NONE = new KnownLines("", Map.of());
 
     /// A name that stands for one host only.
     private static final Pattern PLAIN = Pattern.compile("[^|,*?!]+");
 
-    private final String text;
-    private final List<String> lines;
+    private String text = "";
+    private final List<String> lines = new ArrayList<>();
     private final Map<String, Parsed> parsed = new HashMap<>();
 
     /// Numbers of lines, from 1.
     private final Map<String, List<Integer>> byHost = new HashMap<>();
 
     private final List<Integer> others = new ArrayList<>();
-    private final int firstBroken;
+    private int firstBroken;
 
     /// @param host empty unless the line is for a plain name
     private record Parsed(Optional<KnownHostsEntry> entry, String host) {
@@ -47,12 +48,16 @@ final class KnownLines {
     }
 
     private KnownLines(String text, Map<String, Parsed> known) {
-        this.text = text;
+        extendTo(text, known);
+    }
+
+    private void extendTo(String later, Map<String, Parsed> known) {
         // as for OpenSSH, a carriage return ends no line
-        List<String> all = List.of(text.split("\n", -1));
-        this.lines = all.getLast().isEmpty() ? all.subList(0, all.size() - 1) : all;
-        int broken = 0;
-        for (int number = 1; number <= lines.size(); number++) {
+        List<String> all = List.of(later.substring(text.length()).split("\n", -1));
+        text = later;
+        int first = lines.size() + 1;
+        lines.addAll(all.getLast().isEmpty() ? all.subList(0, all.size() - 1) : all);
+        for (int number = first; number <= lines.size(); number++) {
             String line = lines.get(number - 1);
             Parsed each =
                     parsed.computeIfAbsent(
@@ -65,37 +70,39 @@ final class KnownLines {
                                 ? others
                                 : byHost.computeIfAbsent(each.host(), _ -> new ArrayList<>()))
                         .add(number);
-            } else if (broken == 0
+            } else if (firstBroken == 0
                     && !isOpen(number)
                     && !line.isBlank()
                     && !line.strip().startsWith("#")) {
-                broken = number;
+                firstBroken = number;
             }
         }
-        this.firstBroken = broken;
     }
 
-    /// The file with a later text; only its new lines are parsed.
-    KnownLines next(String later) {
+    /// The file with a later text; only its new lines are parsed, and appending keeps the index.
+    synchronized KnownLines next(String later) {
+        if (text.endsWith("\n") && later.startsWith(text)) {
+            extendTo(later, Map.of());
+        }
         return later.equals(text) ? this : new KnownLines(later, parsed);
     }
 
-    List<String> lines() {
-        return lines;
+    synchronized List<String> lines() {
+        return List.copyOf(lines);
     }
 
     /// The number of the first line that is neither a key nor a comment.
-    OptionalInt findBroken() {
+    synchronized OptionalInt findBroken() {
         return firstBroken == 0 ? OptionalInt.empty() : OptionalInt.of(firstBroken);
     }
 
     /// Whether a line lacks its end: another process may be appending it.
-    boolean isOpen(int number) {
+    synchronized boolean isOpen(int number) {
         return number == lines.size() && !text.endsWith("\n");
     }
 
     /// The entries of a host, marked and damaged ones too, by the numbers of their lines.
-    SortedMap<Integer, KnownHostsEntry> of(SshTarget target) {
+    synchronized SortedMap<Integer, KnownHostsEntry> of(SshTarget target) {
         String name = target.knownHostsName();
         var found = new TreeMap<Integer, KnownHostsEntry>();
         for (List<Integer> numbers :
@@ -111,7 +118,7 @@ final class KnownLines {
     }
 
     /// A new list of all lines but those that pin keys of these hosts.
-    List<String> without(Collection<SshTarget> targets) {
+    synchronized List<String> without(Collection<SshTarget> targets) {
         var gone = new BitSet();
         targets.forEach(
                 target -> of(target).forEach((number, entry) -> gone.set(number, !entry.marked())));

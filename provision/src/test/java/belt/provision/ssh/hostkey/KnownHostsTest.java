@@ -36,6 +36,21 @@ class KnownHostsTest {
     }
 
     @Test
+    void followsAppendedAndEditedLines() throws Exception {
+        KnownHosts reader = known();
+        known().pin(WEB1, one);
+        assertThat(reader.keysOf(WEB2)).isEmpty();
+
+        known().pin(WEB2, two);
+        assertThat(reader.keysOf(WEB1)).containsExactly(one);
+        assertThat(reader.keysOf(WEB2)).containsExactly(two);
+
+        Files.writeString(reader.file(), "#" + Files.readString(reader.file()));
+        assertThat(reader.keysOf(WEB1)).isEmpty();
+        assertThat(reader.keysOf(WEB2)).containsExactly(two);
+    }
+
+    @Test
     void doesNotRestoreAProvidersKeyAfterTwoReplacements() {
         SshPublicKey three = key();
         known().pin(WEB1, one);
