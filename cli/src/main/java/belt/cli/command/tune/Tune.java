@@ -3,6 +3,7 @@ package belt.cli.command.tune;
 import belt.cli.command.Call;
 import belt.cli.command.Command;
 import belt.cli.command.Execution;
+import belt.cli.command.Globals;
 import belt.cli.command.LockedRun;
 import belt.cli.command.Opt;
 import belt.cli.command.Spec;
@@ -174,8 +175,13 @@ final class Tune implements Command {
     /// People see what changed or is not as it should be; programs get every setting.
     private static void show(Call call, List<TunedSetting> all) {
         List<TunedSetting> news = all.stream().filter(TunedSetting::isNews).toList();
-        if (call.out().structured() || !news.isEmpty()) {
-            call.out().list(TunedSetting.view(), call.out().structured() ? all : news);
+        if (call.out().structured()) {
+            call.out().list(TunedSetting.view(), all);
+        } else if (!news.isEmpty()) {
+            call.out()
+                    .list(
+                            TunedSetting.view(),
+                            call.has(Globals.QUIET) ? news : TunedSetting.summarize(news));
         }
         Map<String, List<String>> ofHosts =
                 all.stream()

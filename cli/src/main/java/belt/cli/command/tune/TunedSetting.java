@@ -2,8 +2,10 @@ package belt.cli.command.tune;
 
 import belt.cli.output.View;
 import belt.cli.term.Tint;
+import belt.core.NameRanges;
 import belt.operations.machines.node.TunedNode;
 import belt.provision.KernelValue;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -69,6 +71,23 @@ record TunedSetting(
                             value.now().equals(wanted) ? changed : State.DIFFERS);
                 })
                 .toList();
+    }
+
+    /// For many nodes, one row stands for all that have the same values.
+    static List<TunedSetting> summarize(List<TunedSetting> rows) {
+        if (rows.stream().map(TunedSetting::node).distinct().count() <= NameRanges.MAX_LISTED) {
+            return rows;
+        }
+        var nodes = new LinkedHashMap<TunedSetting, List<String>>();
+        rows.forEach(
+                row -> nodes.computeIfAbsent(row.on(""), _ -> new ArrayList<>()).add(row.node));
+        return nodes.entrySet().stream()
+                .map(each -> each.getKey().on(NameRanges.of(each.getValue())))
+                .toList();
+    }
+
+    private TunedSetting on(String nodes) {
+        return new TunedSetting(nodes, key, before, now, wanted, state);
     }
 
     private static String old(TunedNode before, String key) {
