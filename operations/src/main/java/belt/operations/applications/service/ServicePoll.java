@@ -16,10 +16,18 @@ record ServicePoll(
     static ServicePoll of(ClusterClient client, List<String> names) {
         List<ServiceSummary> services =
                 names.size() == 1
-                        ? List.of(client.services().require(names.getFirst()))
+                        ? one(client, names.getFirst())
                         : client.services().requireAll(names);
         return new ServicePoll(
                 client, services, client.tasks().progress(services), new NodeIndex(client));
+    }
+
+    /// Only a listing has the task count that the progress of a global service's update needs.
+    private static List<ServiceSummary> one(ClusterClient client, String name) {
+        ServiceSummary service = client.services().require(name);
+        return service.spec().global() && Convergence.isUpdating(service)
+                ? client.services().requireAll(List.of(service.name()))
+                : List.of(service);
     }
 
     ServiceTasks tasksOf(ServiceSummary service) {

@@ -192,9 +192,12 @@ public record ServiceTasks(
     }
 
     String text() {
+        // The slots of a global service lack the nodes that its update has not reached.
+        long total =
+                service.spec().global() && Convergence.isUpdating(service) ? service.desired() : 0;
         return running()
                 + " of "
-                + Math.max(0, wanted)
+                + Math.max(total, wanted)
                 + " tasks running"
                 + (completed() == 0 ? "" : ", " + completed() + " completed");
     }
