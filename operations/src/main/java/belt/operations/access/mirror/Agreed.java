@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 record Agreed(Mark mark, Map<String, String> digests, Map<String, List<String>> sent) {
     static final Agreed NONE = new Agreed(Mark.NONE, Map.of(), Map.of());
 
-    private static final String FILE = "mirror.jsonl";
+    static final String FILE = "mirror.jsonl";
 
     /// @param epoch a random text; another one means that the mirror was begun anew
     /// @param revision the version of its last change

@@ -64,6 +64,20 @@ record FolderEntries(ClusterState cluster, Share share, InstantSource clock) {
         return entries;
     }
 
+    /// The texts that {@link #read} depends on, by file. Comparing them is much cheaper than parsing them.
+    Map<String, String> sources() {
+        var files = new ArrayList<>(wholeFiles());
+        files.add(Entries.MACHINES);
+        Entries.BY_LINE.stream().filter(share::has).forEach(files::add);
+        var texts = new LinkedHashMap<String, String>();
+        files.forEach(file -> cluster.read(file).ifPresent(text -> texts.put(file, text)));
+        if (share != Share.READER) {
+            texts.put(Entries.CONFIG, cluster.config().yaml());
+            texts.put(Entries.JOURNAL, cluster.read(Entries.JOURNAL).orElse(""));
+        }
+        return texts;
+    }
+
     private String machineKey(String line) {
         try {
             JsonObject machine = JsonObject.parse(line.getBytes(StandardCharsets.UTF_8));

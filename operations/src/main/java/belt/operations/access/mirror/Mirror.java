@@ -29,6 +29,9 @@ final class Mirror {
     private final InstantSource clock;
     private final FolderEntries folder;
 
+    /// The inputs of the last complete push. A lease pushes every few seconds, usually without a change.
+    private volatile List<?> pushed = List.of();
+
     Mirror(ClusterState cluster, Share share, Reporter out, InstantSource clock) {
         this.cluster = cluster;
         this.share = share;
@@ -156,6 +159,10 @@ final class Mirror {
     /// @param write stores parts, and returns their version
     void push(List<String> managers, ToLongFunction<Map<String, Bytes>> write) {
         folder.noteLocalMachines();
+        List<?> inputs = List.of(managers, folder.sources(), cluster.read(Agreed.FILE));
+        if (inputs.equals(pushed)) {
+            return;
+        }
         Agreed agreed = Agreed.of(cluster);
         Map<String, String> own = folder.read();
         Map<String, String> digests = Agreed.digestsOf(own);
@@ -180,6 +187,7 @@ final class Mirror {
         if (!mark.equals(agreed.mark())) {
             new Agreed(mark, digests, Map.of()).save(cluster);
         }
+        pushed = inputs;
     }
 
     /// No key is ever removed from the mirror, and no retired key is sent. Machines accept the SSH key that the mirror received first,

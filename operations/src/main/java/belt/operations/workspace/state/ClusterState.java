@@ -16,19 +16,51 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /// The folder of one cluster, `.belt/<cluster>/`: where everything about it is, and reading and writing of the small
 /// files. Changes require the {@link #lock}.
-///
-/// @param folder an existing folder, or the one that would be made for a planned cluster
-/// @param access whether anything in it may be changed
-public record ClusterState(Path folder, Access access) {
+public final class ClusterState {
     private static final String CONFIG = "config.yml";
     private static final String OTHER_CONFIG = "config.yaml";
 
     private static final String FAILED = "last-failed";
     private static final String MADE_BY_UP = "made-by-up";
     private static final String SHARED = "shared";
+
+    private final Path folder;
+    private final Access access;
+
+    /// Shared by all callers, so that an unchanged file is parsed only once.
+    private final Inventory inventory;
+
+    /// @param folder an existing folder, or the one that would be made for a planned cluster
+    /// @param access whether anything in it may be changed
+    public ClusterState(Path folder, Access access) {
+        this.folder = folder;
+        this.access = access;
+        this.inventory = new Inventory(folder.resolve("machines.jsonl"), access);
+    }
+
+    public Path folder() {
+        return folder;
+    }
+
+    public Access access() {
+        return access;
+    }
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof ClusterState that
+                && folder.equals(that.folder)
+                && access.equals(that.access);
+    }
+
+    @Override
+    public int hashCode() {
+        return folder.hashCode();
+    }
 
     static boolean isOne(Path folder) {
         return Files.isRegularFile(folder.resolve(CONFIG))
@@ -89,7 +121,7 @@ public record ClusterState(Path folder, Access access) {
 
     /// The machines that belt knows of.
     public Inventory inventory() {
-        return new Inventory(folder.resolve("machines.jsonl"), access);
+        return inventory;
     }
 
     /// The journal of what was begun, and its results.
