@@ -4,16 +4,13 @@ import belt.core.BeltException;
 import belt.core.Fanout;
 import belt.core.Outcome;
 import belt.operations.access.ssh.ClusterSsh;
+import belt.operations.access.ssh.SshBanner;
 import belt.operations.workspace.cluster.Nodes;
 import belt.provider.Machine;
 import belt.provision.problem.ProvisionProblem;
 import belt.provision.ssh.RemoteCommand;
 import belt.provision.ssh.SshClient;
 import belt.provision.ssh.connect.SshProblem;
-import belt.provision.ssh.connect.SshTarget;
-import java.io.IOException;
-import java.net.InetSocketAddress;
-import java.net.Socket;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -23,7 +20,6 @@ import java.util.function.Supplier;
 
 /// Finds dead and frozen machines within seconds, whereas provisioning would wait for them to boot.
 final class SshCheck {
-    private static final int TIMEOUT_MILLIS = 2_000;
     private static final int MAX_PARALLEL = 64;
     private static final int MAX_CONNECTIONS = 128;
 
@@ -109,33 +105,8 @@ final class SshCheck {
                         .run(
                                 machines.stream()
                                         .map(each ->
-                                                new Fanout.Job<>(each.name(), () -> check(each)))
+                                                new Fanout.Job<>(
+                                                        each.name(), () -> SshBanner.require(each)))
                                         .toList());
-    }
-
-    private static Machine check(Machine machine) {
-        SshTarget target = ClusterSsh.target(machine);
-        if (target.jump() != null) {
-            return machine;
-        }
-        var socket = new Socket();
-        try (socket) {
-            socket.connect(new InetSocketAddress(target.host(), target.port()), TIMEOUT_MILLIS);
-            socket.setSoTimeout(TIMEOUT_MILLIS);
-            if (socket.getInputStream().read() < 0) {
-                throw new IOException("the connection was closed");
-            }
-            return machine;
-        } catch (IOException e) {
-            throw socket.isConnected()
-                    ? new BeltException.Unreachable(
-                            SshProblem.NO_BANNER,
-                            machine.name() + ": SSH is not responding on port " + target.port(),
-                            e)
-                    : new BeltException.Unreachable(
-                            SshProblem.NO_ANSWER,
-                            machine.name() + ": cannot connect to SSH on port " + target.port(),
-                            e);
-        }
     }
 }

@@ -9,15 +9,20 @@ import belt.model.health.ClusterProblem;
 import belt.operations.diagnosis.doctor.Diagnosis;
 import belt.operations.diagnosis.doctor.Finding;
 import belt.operations.diagnosis.doctor.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /// What `belt doctor` prints: which nodes reach which, each cause, and the leader's problems.
 record DoctorReport(Diagnosis diagnosis, List<ClusterProblem> problems) {
     private static final int MAX_UNKNOWN = 8;
     private static final int MAX_NAMES = 6;
+    private static final Pattern ADDRESS = Pattern.compile("^: \\S+:(?=\\d+: )");
 
     boolean healthy() {
         return diagnosis.healthy() && problems.isEmpty();
@@ -60,16 +65,81 @@ record DoctorReport(Diagnosis diagnosis, List<ClusterProblem> problems) {
                                     : String.join(", ", finding.nodes()))
                             + ": "
                             + finding.cause().problem());
-            finding.evidence().forEach(line -> out.line("  " + line));
+            evidence(finding).forEach(line -> out.line("  " + line));
             out.line("  fix: " + finding.command() + "  [" + finding.cause().id() + "]");
         }
         if (!first && !problems.isEmpty()) {
             out.line("");
         }
-        for (ClusterProblem problem : ClusterProblem.summarize(problems)) {
+        for (ClusterProblem problem : ClusterProblem.summarize(merge(problems))) {
             out.line(problem.message());
             out.line("  try: " + problem.command() + "  [" + problem.kind().id() + "]");
         }
+    }
+
+    /// Many lines that differ only in their node and its address become one.
+    static List<String> evidence(Finding finding) {
+        if (finding.evidence().size() <= MAX_NAMES) {
+            return finding.evidence();
+        }
+        var nodes = new HashSet<>(finding.nodes());
+        var byText = new LinkedHashMap<String, List<String>>();
+        for (String line : finding.evidence()) {
+            String node = firstWord(line);
+            String text =
+                    nodes.contains(node)
+                            ? ADDRESS.matcher(line.substring(node.length())).replaceFirst(": port ")
+                            : line;
+            byText.computeIfAbsent(text, _ -> new ArrayList<>()).add(line);
+        }
+        var merged = new ArrayList<String>();
+        byText.forEach((text, lines) ->
+                merged.add(
+                        lines.size() == 1
+                                ? lines.getFirst()
+                                : NameRanges.of(
+                                                lines.stream()
+                                                        .map(DoctorReport::firstWord)
+                                                        .toList())
+                                        + text));
+        return merged;
+    }
+
+    private static String firstWord(String line) {
+        return line.split("[: ]", 2)[0];
+    }
+
+    /// Many problems that differ only in their subject become one, with the command of the first.
+    static List<ClusterProblem> merge(List<ClusterProblem> problems) {
+        var byText = new LinkedHashMap<String, List<ClusterProblem>>();
+        problems.forEach(each ->
+                byText.computeIfAbsent(each.kind() + messageAbout(each, ""), _ -> new ArrayList<>())
+                        .add(each));
+        var merged = new ArrayList<ClusterProblem>();
+        for (List<ClusterProblem> same : byText.values()) {
+            if (same.size() <= MAX_NAMES) {
+                merged.addAll(same);
+                continue;
+            }
+            ClusterProblem first = same.getFirst();
+            String names = NameRanges.of(same.stream().map(ClusterProblem::subject).toList());
+            merged.add(
+                    new ClusterProblem(
+                            first.kind(),
+                            names,
+                            "",
+                            messageAbout(first, names),
+                            first.command(),
+                            first.since()));
+        }
+        return merged;
+    }
+
+    private static String messageAbout(ClusterProblem problem, String subject) {
+        return problem.message()
+                .replaceFirst(
+                        "\\b" + Pattern.quote(problem.subject()) + "\\b",
+                        Matcher.quoteReplacement(subject));
     }
 
     private View<Diagnosis> view() {

@@ -10,12 +10,16 @@ import belt.client.link.Patience;
 import belt.core.BeltException;
 import belt.core.Fanout;
 import belt.core.Outcome;
+import belt.model.NodeState;
 import belt.operations.workspace.cluster.OutcomeSummary;
 import belt.operations.workspace.invocation.Reporter;
 import belt.provider.Machine;
 import java.net.SocketTimeoutException;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -36,12 +40,16 @@ public final class NodeQueries {
 
     private static final int PARALLEL_BATCHES = 2;
 
+    /// A node that is down gets this fraction of the usual time. It is still asked, because it may only be cut off from the managers.
+    private static final int DOWN_TIMEOUT_DIVISOR = 5;
+
     private final Apis apis;
     private final List<Machine> machines;
     private final Reporter out;
     private final Map<String, NodeInfo> relayed = new LinkedHashMap<>();
     private final Map<String, String> versions = new HashMap<>();
     private final Map<String, BeltException> silent = new HashMap<>();
+    private final Set<String> down = new HashSet<>();
 
     private NodeQueries(Apis apis, List<Machine> machines, Reporter out) {
         this.apis = apis;
@@ -51,17 +59,16 @@ public final class NodeQueries {
 
     public static NodeQueries open(Apis apis, List<Machine> machines, Reporter out)
             throws InterruptedException {
-        return open(apis, machines, machines.size() > FEW ? machines : List.of(), out);
+        return open(apis, machines, machines.size() > FEW ? 0 : FEW, out);
     }
 
-    /// @param relayable those of the machines that the leader may ask
-    public static NodeQueries open(
-            Apis apis, List<Machine> machines, List<Machine> relayable, Reporter out)
+    /// @param sample how many ready workers, chosen at random, are asked directly
+    public static NodeQueries open(Apis apis, List<Machine> machines, int sample, Reporter out)
             throws InterruptedException {
         var queries = new NodeQueries(apis, machines, out);
         try {
-            if (!relayable.isEmpty()) {
-                queries.findRelayed(relayable);
+            if (machines.size() > sample) {
+                queries.findRelayed(sample);
             }
         } catch (BeltException e) {
             queries.noteLeaderFailure(e);
@@ -70,23 +77,36 @@ public final class NodeQueries {
         return queries;
     }
 
-    private void findRelayed(List<Machine> relayable) throws InterruptedException {
+    private void findRelayed(int sample) throws InterruptedException {
         Apis.Reached manager = apis.manager();
+        if (!manager.decides()) {
+            return;
+        }
         MachineNodes nodes = apis.machineNodes(manager.client().nodes().list());
         var ids = new LinkedHashMap<String, String>();
-        for (Machine machine : relayable) {
+        for (Machine machine : machines) {
             nodes.findOfMachine(machine.name())
-                    .filter(node -> node.ready() && !node.manager())
-                    .ifPresent(node -> ids.put(machine.name(), node.id()));
+                    .filter(node -> !node.manager())
+                    .ifPresent(node -> {
+                        if (node.ready()) {
+                            ids.put(machine.name(), node.id());
+                        } else if (node.state() == NodeState.DOWN) {
+                            down.add(machine.name());
+                        }
+                    });
         }
-        // Late answers from many ready nodes mean a busy leader. Connecting to each of them would
-        // cost far more than asking again.
-        int asked;
+        var shuffled = new ArrayList<>(ids.keySet());
+        Collections.shuffle(shuffled);
+        shuffled.stream().limit(sample).forEach(ids::remove);
         do {
-            asked = ids.size();
             askForInfo(manager, ids);
-            ids.keySet().removeAll(relayed.keySet());
-        } while (ids.size() > FEW && ids.size() < asked);
+        } while (shouldAskAgain(ids, relayed.keySet()));
+    }
+
+    /// Removes the nodes that have answered. Late answers from many others mean a busy leader, and connecting to each of them would cost
+    /// far more than asking again.
+    private static boolean shouldAskAgain(Map<String, String> pending, Set<String> answered) {
+        return pending.keySet().removeAll(answered) && pending.size() > FEW;
     }
 
     private void askForInfo(Apis.Reached manager, Map<String, String> ids)
@@ -113,22 +133,24 @@ public final class NodeQueries {
 
     /// If many machines time out, they or this computer are slow rather than broken, and they get the usual time.
     private void pingOthers() throws InterruptedException {
-        ping(client -> client.ping(apis.promptPatience()));
+        Duration brief = apis.promptTimeout().dividedBy(DOWN_TIMEOUT_DIVISOR);
+        ping(machine ->
+                down.contains(machine.name()) ? Patience.of(brief, brief) : apis.promptPatience());
         long late =
                 silent.values().stream()
                         .filter(each -> each.getCause() instanceof SocketTimeoutException)
                         .count();
         if (late > Math.max(2, machines.size() / 4)) {
             silent.clear();
-            ping(client -> client.ping(Patience.of(ApiWaits.CONNECT, ApiWaits.STANDSTILL)));
+            ping(_ -> Patience.of(ApiWaits.CONNECT, ApiWaits.STANDSTILL));
         }
     }
 
-    private void ping(Function<ClusterClient, ClusterClient.Standing> request)
-            throws InterruptedException {
+    private void ping(Function<Machine, Patience> patience) throws InterruptedException {
         for (Outcome<String> outcome :
                 askDirectly(
-                        versions.keySet(), machine -> request.apply(apis.of(machine)).version())) {
+                        versions.keySet(),
+                        machine -> apis.of(machine).ping(patience.apply(machine)).version())) {
             switch (outcome) {
                 case Outcome.Done<String>(var name, var version) -> versions.put(name, version);
                 case Outcome.Failed<String>(var name, var problem) -> silent.put(name, problem);
@@ -162,29 +184,9 @@ public final class NodeQueries {
         var ids = new LinkedHashMap<String, String>();
         relayed.forEach((name, info) -> ids.put(name, info.id()));
         try {
-            for (Map<String, Question<T>> batch : batches(ids, query)) {
-                SessionClient leader = apis.recentManager().sessions();
-                long sentNanos = System.nanoTime();
-                Map<String, Answer<T>> answers = leader.ask(batch, apis.promptTimeout());
-                for (Machine machine : machines) {
-                    String name = machine.name();
-                    if (answers.get(name)
-                            instanceof Answer<T>(Outcome.Done<T>(_, var value), var within)) {
-                        var answer =
-                                new Relayed<>(
-                                        machine,
-                                        Objects.requireNonNull(relayed.get(name)),
-                                        value,
-                                        Duration.ofNanos(System.nanoTime() - sentNanos),
-                                        within);
-                        outcomes.put(name, new Outcome.Done<>(name, convert.apply(answer)));
-                    } else if (answers.get(name)
-                                    instanceof Answer<T>(Outcome.Failed<T>(_, var problem), _)
-                            && !(problem instanceof BeltException.Unreachable)) {
-                        outcomes.put(name, new Outcome.Failed<>(name, problem));
-                    }
-                }
-            }
+            do {
+                askLeader(ids, query, convert, outcomes);
+            } while (shouldAskAgain(ids, outcomes.keySet()));
         } catch (BeltException e) {
             noteLeaderFailure(e);
         }
@@ -193,6 +195,37 @@ public final class NodeQueries {
         return machines.stream()
                 .map(machine -> Objects.requireNonNull(outcomes.get(machine.name())))
                 .toList();
+    }
+
+    private <T, R> void askLeader(
+            Map<String, String> ids,
+            NodeQuery<T> query,
+            Function<Relayed<T>, R> convert,
+            Map<String, Outcome<R>> outcomes)
+            throws InterruptedException {
+        for (Map<String, Question<T>> batch : batches(ids, query)) {
+            SessionClient leader = apis.recentManager().sessions();
+            long sentNanos = System.nanoTime();
+            Map<String, Answer<T>> answers = leader.ask(batch, apis.promptTimeout());
+            for (Machine machine : machines) {
+                String name = machine.name();
+                if (answers.get(name)
+                        instanceof Answer<T>(Outcome.Done<T>(_, var value), var within)) {
+                    var answer =
+                            new Relayed<>(
+                                    machine,
+                                    Objects.requireNonNull(relayed.get(name)),
+                                    value,
+                                    Duration.ofNanos(System.nanoTime() - sentNanos),
+                                    within);
+                    outcomes.put(name, new Outcome.Done<>(name, convert.apply(answer)));
+                } else if (answers.get(name)
+                                instanceof Answer<T>(Outcome.Failed<T>(_, var problem), _)
+                        && !(problem instanceof BeltException.Unreachable)) {
+                    outcomes.put(name, new Outcome.Failed<>(name, problem));
+                }
+            }
+        }
     }
 
     private <R> List<Outcome<R>> askDirectly(Set<String> except, Function<Machine, R> request)

@@ -129,7 +129,7 @@ public final class Examination {
         long untested = known.stream().filter(each -> each.relayed()).count();
         if (untested > 0) {
             unknown.add(
-                    "whether this computer reaches the API of "
+                    "test requests and API access from this computer for "
                             + Words.count((int) untested, "worker")
                             + ": each run samples "
                             + NodeSurvey.DIRECT_SAMPLE);
@@ -162,8 +162,18 @@ public final class Examination {
                         managerCauses,
                         firewall);
         return depth == Depth.WAYS && RequestVerdict.isWorthTesting(diagnosis)
-                ? requests(known, diagnosis, direct).run(probed.nodes(), firewall)
+                ? requests(known, diagnosis, direct)
+                        .run(sample(probed.nodes(), known, diagnosis), firewall)
                 : diagnosis;
+    }
+
+    /// Test requests need a connection to each node, so they use those that have one already, and those with a finding.
+    private static List<ExaminedNode> sample(
+            List<ExaminedNode> nodes, List<Known> known, Diagnosis diagnosis) {
+        var names = new HashSet<String>();
+        known.stream().filter(each -> !each.relayed()).forEach(each -> names.add(each.name()));
+        diagnosis.findings().forEach(each -> names.addAll(each.nodes()));
+        return nodes.stream().filter(each -> names.contains(each.name())).toList();
     }
 
     /// Not a finding, because all names resolve as long as beltd runs.

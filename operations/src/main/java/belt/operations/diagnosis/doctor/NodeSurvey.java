@@ -12,21 +12,17 @@ import belt.provider.Machine;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
-import java.util.Set;
-import java.util.stream.Collectors;
 
 /// Collects what nodes know about themselves. Healthy workers are asked through the leader. The operator connects to the managers, to
 /// nodes that the leader cannot ask, and to a sample of the others, because only that tests the route to their API.
 record NodeSurvey(Apis apis, InstantSource clock, boolean brief, Reporter out) {
 
-    static final int DIRECT_SAMPLE = 32;
+    static final int DIRECT_SAMPLE = 12;
 
     /// @return one outcome for each machine, in their order
     List<Outcome<Known>> run(List<Machine> machines) throws InterruptedException {
-        return NodeQueries.open(apis, machines, outsideSample(machines), out)
+        return NodeQueries.open(apis, machines, DIRECT_SAMPLE, out)
                 .ask(
                         NodeQuery.networkFacts(brief),
                         answer ->
@@ -38,17 +34,6 @@ record NodeSurvey(Apis apis, InstantSource clock, boolean brief, Reporter out) {
                                         answer.within(),
                                         true),
                         this::askDirectly);
-    }
-
-    private List<Machine> outsideSample(List<Machine> machines) {
-        var shuffled = new ArrayList<>(machines);
-        Collections.shuffle(shuffled);
-        Set<String> sample =
-                shuffled.stream()
-                        .limit(DIRECT_SAMPLE)
-                        .map(Machine::name)
-                        .collect(Collectors.toSet());
-        return machines.stream().filter(machine -> !sample.contains(machine.name())).toList();
     }
 
     private Known askDirectly(Machine machine) {

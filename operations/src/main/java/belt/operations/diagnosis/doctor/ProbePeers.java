@@ -19,7 +19,8 @@ record ProbePeers(int count, List<Integer> distances) {
     static ProbePeers of(int count, Random random) {
         var distances = new ArrayList<>(IntStream.rangeClosed(1, count / 2).boxed().toList());
         if (count > ALL) {
-            Collections.shuffle(distances, random);
+            // Neighbors always meet, which connects the nodes that send test requests.
+            Collections.shuffle(distances.subList(1, distances.size()), random);
             return new ProbePeers(count, List.copyOf(distances.subList(0, ALL / 2)));
         }
         return new ProbePeers(count, List.copyOf(distances));

@@ -6,8 +6,11 @@ import belt.client.PathReport;
 import belt.client.PathReport.Heard;
 import belt.client.PathReport.Manager;
 import belt.core.BeltException;
+import belt.core.Fanout;
+import belt.core.Outcome;
 import belt.net.probe.Purpose;
 import belt.operations.access.api.Apis;
+import belt.operations.workspace.cluster.OutcomeSummary;
 import belt.provider.Machine;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -18,11 +21,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// Has nodes send their probes, all at the same time; again while some are missing, and then with an eye on their rules.
 /// An instance probes one group of nodes.
@@ -36,10 +41,13 @@ final class Probes {
     /// Limits the responses in memory, and the connections to nodes that the leader cannot ask.
     static final int MAX_GROUP = 200;
 
+    private static final int PARALLEL_GROUPS = 3;
+
     /// How long after its window a node may respond to the leader.
     private static final Duration RELAY_GRACE = Duration.ofSeconds(20);
 
     private final Apis apis;
+    private final UnusedHttpsPort https;
     private final List<Known> everyNode;
     private final boolean knocking;
     private final List<Known> known;
@@ -75,6 +83,7 @@ final class Probes {
     /// @param knocking whether the operator's machine tests published ports in this group
     private Probes(
             Apis apis,
+            UnusedHttpsPort https,
             List<Known> everyNode,
             List<Known> known,
             boolean knocking,
@@ -82,6 +91,7 @@ final class Probes {
         this.everyNode = everyNode;
         this.knocking = knocking;
         this.apis = apis;
+        this.https = https;
         this.known = known;
         this.options = options;
         this.pairs = ProbePeers.of(known.size(), random);
@@ -91,8 +101,9 @@ final class Probes {
     /// @throws BeltException.Conflict if another examination is running
     static Result run(Apis apis, List<Known> nodes, Options options) throws InterruptedException {
         var groups = new ArrayList<Probes>();
-        for (List<Known> group : groups(nodes)) {
-            groups.add(new Probes(apis, nodes, group, groups.isEmpty(), options));
+        var https = new UnusedHttpsPort(apis);
+        for (List<Known> group : groups(nodes, each -> !each.relayed())) {
+            groups.add(new Probes(apis, https, nodes, group, groups.isEmpty(), options));
         }
         if (groups.stream().anyMatch(Probes::lacksTunnels)) {
             options.say()
@@ -100,8 +111,8 @@ final class Probes {
                             "nodes of different sites that share no network have no tunnel, and are not probed");
         }
         var total = new Result(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
-        for (Probes group : groups) {
-            Result result = group.probe();
+        boolean relayed = nodes.stream().filter(each -> !each.relayed()).count() <= MAX_GROUP;
+        for (Result result : probeAll(groups, relayed ? PARALLEL_GROUPS : 1)) {
             total.nodes().addAll(result.nodes());
             total.failures().addAll(result.failures());
             total.unknown().addAll(result.unknown());
@@ -110,13 +121,38 @@ final class Probes {
         return total;
     }
 
+    private static List<Result> probeAll(List<Probes> groups, int parallel)
+            throws InterruptedException {
+        var failure = new AtomicReference<@Nullable BeltException>();
+        List<Outcome<Result>> outcomes =
+                new Fanout(parallel)
+                        .run(
+                                groups.stream()
+                                        .map(group -> new Fanout.Job<>("probes", group::probe))
+                                        .toList(),
+                                () -> failure.get() == null,
+                                outcome -> {
+                                    if (outcome instanceof Outcome.Failed<Result>(_, var problem)) {
+                                        failure.compareAndSet(null, problem);
+                                    }
+                                });
+        BeltException problem = failure.get();
+        if (problem != null) {
+            throw problem;
+        }
+        return OutcomeSummary.values(outcomes);
+    }
+
     /// Splits nodes at random into groups of nearly equal size, so that any two nodes can meet.
-    static <T> List<List<T>> groups(List<T> nodes) {
+    ///
+    /// @param sampled these come first, because test requests follow the probed paths between them
+    static <T> List<List<T>> groups(List<T> nodes, Predicate<T> sampled) {
         int count = Math.ceilDiv(nodes.size(), MAX_GROUP);
         var order = new ArrayList<>(nodes);
         if (count > 1) {
             Collections.shuffle(order);
         }
+        order.sort(Comparator.comparing(each -> !sampled.test(each)));
         return IntStream.range(0, count)
                 .mapToObj(i ->
                         order.subList(i * order.size() / count, (i + 1) * order.size() / count))
@@ -256,7 +292,9 @@ final class Probes {
                 NodeQuery.ways(window, next.stream().findFirst().orElse(""), neighbours),
                 (report, _) ->
                         ways.merge(
-                                node.number(), new Ways(report, Map.of(), List.of()), Ways::then),
+                                node.number(),
+                                new Ways(https.removeFrom(report), Map.of(), List.of()),
+                                Ways::then),
                 (problem, _) ->
                         unknown.add(
                                 "client and task connectivity on "
@@ -298,7 +336,7 @@ final class Probes {
         }
         for (Known node :
                 known.stream()
-                        .filter(each -> options.direct().test(each.machine()))
+                        .filter(each -> !each.relayed() && options.direct().test(each.machine()))
                         .limit(MAX_KNOCKED_NODES)
                         .toList()) {
             Ways own = ways.getOrDefault(node.number(), Ways.UNTRIED);

@@ -11,6 +11,7 @@ import belt.net.probe.DropScript;
 import belt.net.probe.Purpose;
 import belt.operations.access.api.Apis;
 import belt.operations.access.ssh.ClusterSsh;
+import belt.operations.access.ssh.SshBanner;
 import belt.operations.diagnosis.doctor.DropRule.Packet;
 import belt.operations.workspace.state.ClusterState;
 import belt.provider.Machine;
@@ -19,7 +20,6 @@ import belt.provision.ssh.RemoteCommand;
 import belt.provision.ssh.SshClient;
 import belt.provision.ssh.SshSession;
 import belt.provision.ssh.connect.SshProblem;
-import belt.provision.ssh.connect.SshTarget;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -77,12 +77,8 @@ public record SilentNodes(ClusterState cluster, ClusterSsh ssh, int apiPort) {
 
     /// A manager with a full disk does not start; a beltd that listens is behind a firewall.
     private List<Finding> inspect(SshClient client, Machine machine) throws InterruptedException {
-        SshTarget target = ClusterSsh.target(machine);
-        if (target.jump() == null
-                && Knock.at(target.host(), target.port(), Purpose.PEER, KNOCK) != Knock.ACCEPTED) {
-            return List.of(); // a login would wait for its timeout
-        }
-        try (SshSession session = client.connect(target)) {
+        SshBanner.require(machine);
+        try (SshSession session = client.connect(ClusterSsh.target(machine))) {
             String state =
                     session.run(
                                     RemoteCommand.of(

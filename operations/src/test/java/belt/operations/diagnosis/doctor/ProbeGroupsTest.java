@@ -11,7 +11,8 @@ class ProbeGroupsTest {
     void everyNodeIsInOneBoundedGroupWithEnoughPeers() {
         for (int count : List.of(200, 201, 401, 3_000)) {
             List<Integer> nodes = IntStream.range(0, count).boxed().toList();
-            List<List<Integer>> groups = Probes.groups(nodes);
+            List<List<Integer>> groups = Probes.groups(nodes, node -> node % 100 == 7);
+            assertThat(groups.getFirst()).contains(7, 107);
             assertThat(groups)
                     .allSatisfy(group ->
                             assertThat(group).hasSizeBetween(ProbePeers.ALL + 1, Probes.MAX_GROUP));

@@ -1,0 +1,4 @@
+@NullMarked
+package belt.cli.command.node;
+
+import org.jspecify.annotations.NullMarked;
