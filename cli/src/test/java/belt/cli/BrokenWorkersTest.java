@@ -109,11 +109,41 @@ class BrokenWorkersTest {
                             });
             assertThat(contacted).containsExactly(MANAGER);
             cluster.belt("volume ls --retained");
+            assertThat(cluster.belt(Exit.FAILED, "doctor").out)
+                    .contains("  dead[1:40]")
+                    .doesNotContain("dead17");
             cluster.belt("support bundle --nodes node1,dead1 all.zip");
             try (var zip = new ZipFile(cluster.folder().resolve("all.zip").toFile())) {
                 assertThat(zip.stream().map(each -> each.getName()))
                         .contains("nodes/node1/node.json", "nodes/dead1/silent.txt", "doctor.txt");
             }
+        } finally {
+            inventory.save(real);
+        }
+    }
+
+    @Test
+    void aLargeClusterIsSurveyedOnceUnlessItsInventoryIsOutdated() throws IOException {
+        write(WORKERS, "large");
+        cluster.belt("up");
+        var inventory =
+                new ClusterState(cluster.folder().resolve(".belt/demo"), Access.READ_WRITE)
+                        .inventory();
+        List<Machine> real = inventory.machines();
+        inventory.put(
+                IntStream.rangeClosed(1, 120)
+                        .mapToObj(i ->
+                                Machine.named("spare" + i, "spare" + i, "hosted", "demo").build())
+                        .toList());
+        var requests = new CopyOnWriteArrayList<String>();
+        cluster.hosts().observe(requests::add);
+        try {
+            assertThat(cluster.belt("up").out).contains("nothing to do");
+            assertThat(requests).filteredOn(each -> each.contains("/sessions/missing")).hasSize(1);
+
+            inventory.remove(List.of("node2"));
+            assertThat(cluster.belt("up").out).contains("nothing to do");
+            assertThat(requests).filteredOn(each -> each.contains("/sessions/missing")).hasSize(3);
         } finally {
             inventory.save(real);
         }

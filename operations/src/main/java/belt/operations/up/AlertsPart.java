@@ -20,7 +20,7 @@ public record AlertsPart(Apis apis, Environment environment, Reporter out) {
     List<UpStep> steps(ClusterFile file, CurrentState now) throws InterruptedException {
         var stored = new TreeMap<String, AlertReceiver>();
         if (!now.nodes().isEmpty()) {
-            ResourceClient resources = apis.manager().client().resources();
+            ResourceClient resources = apis.recentManager().resources();
             try {
                 resources
                         .list(AlertReceiver.KIND)

@@ -59,8 +59,7 @@ public record ClusterComparer(
     private ProxySettings proxySettings(CurrentState state) throws InterruptedException {
         return state.nodes().isEmpty()
                 ? ProxySettings.DEFAULT
-                : apis.manager()
-                        .client()
+                : apis.recentManager()
                         .resources()
                         .find(ProxySettings.KIND, ProxySettings.NAME)
                         .orElse(ProxySettings.DEFAULT);

@@ -45,7 +45,7 @@ public record GroupsPart(
         Optional<StoredGroups> cluster =
                 now.nodes().isEmpty()
                         ? Optional.empty()
-                        : Optional.of(StoredGroups.of(apis.manager().client()));
+                        : Optional.of(StoredGroups.of(apis.recentManager()));
         if (!rules.groups().isEmpty() && !UpPlanner.isOutOfSight(file, now)) {
             budget.require(
                     rules,

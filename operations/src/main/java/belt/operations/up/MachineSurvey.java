@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /// Which machines have a working beltd. Workers that have a session with the leader are not contacted.
 ///
@@ -29,12 +30,14 @@ record MachineSurvey(
         List<Machine> working) {
 
     /// @param confirmIds whether to contact workers whose node ID is not recorded yet
+    /// @param onBroken receives the workers that are not ready, before they are contacted
     static MachineSurvey of(
             ClusterState cluster,
             Apis apis,
             ClusterFile file,
             List<Machine> machines,
-            boolean confirmIds)
+            boolean confirmIds,
+            Consumer<List<Machine>> onBroken)
             throws InterruptedException {
         var likely = new HashSet<String>();
         file.machines().stream()
@@ -91,6 +94,13 @@ record MachineSurvey(
                     doubtful.add(machine);
                 }
             }
+            onBroken.accept(
+                    doubtful.stream()
+                            .filter(each ->
+                                    nodes.findOfMachine(each.name())
+                                            .filter(node -> !node.ready())
+                                            .isPresent())
+                            .toList());
             if (!searched) {
                 reached.addAll(apis.answeringPromptly(doubtful));
             }

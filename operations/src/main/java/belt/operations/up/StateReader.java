@@ -36,26 +36,35 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Reads the current state.
+///
+/// @param onBroken receives the workers that will probably be repaired, as soon as they are known
 public record StateReader(
-        ClusterState cluster, MachineListing listing, Apis apis, InstantSource clock) {
+        ClusterState cluster,
+        MachineListing listing,
+        Apis apis,
+        Consumer<List<Machine>> onBroken,
+        InstantSource clock) {
     private static final int MAX_PARALLEL = 32;
     private static final Duration IMAGE_TIMEOUT = Duration.ofSeconds(3);
+
+    /// Providers need several requests to list more machines than this.
+    private static final int LONG_LISTING = 100;
 
     /// @param file determines what has to be read
     /// @param hello whether a service runs the image `hello`
     /// @param save whether the inventory may be brought up to date: only with the lock
     public CurrentState currentState(ClusterFile file, boolean hello, boolean save)
             throws InterruptedException {
-        List<Machine> machines = withoutFailedOrders(listing.look(save));
-        List<Machine> active =
-                machines.stream()
-                        .filter(machine -> machine.state() == MachineState.ACTIVE)
-                        .toList();
-        MachineSurvey survey = MachineSurvey.of(cluster, apis, file, active, save);
+        Observed observed = observe(file, save);
+        List<Machine> machines = observed.machines();
+        MachineSurvey survey = observed.survey();
         List<Apis.Reached> answering = survey.reached();
         Set<String> upgrading = upgrading(survey.nodes());
         List<String> names =
@@ -75,6 +84,53 @@ public record StateReader(
                 hello ? withoutHello(file, survey) : List.of(),
                 nodes(survey.nodes(), answering, upgrading),
                 manager.map(StateReader::services).orElse(Map.of()));
+    }
+
+    private record Observed(List<Machine> machines, MachineSurvey survey) {}
+
+    /// A large cluster is surveyed while its providers list it. That survey counts if they confirm the inventory.
+    private Observed observe(ClusterFile file, boolean save) throws InterruptedException {
+        List<Machine> recorded = cluster.inventory().read().machines();
+        var early = new FutureTask<>(() -> survey(file, recorded, save));
+        boolean overlap = recorded.size() > LONG_LISTING;
+        if (overlap) {
+            Thread.ofVirtual().name("survey").start(early);
+        }
+        try {
+            List<Machine> machines = withoutFailedOrders(listing.look(save));
+            Optional<MachineSurvey> found = overlap ? findResult(early) : Optional.empty();
+            return new Observed(
+                    machines,
+                    found.isPresent() && locations(machines).equals(locations(recorded))
+                            ? found.get()
+                            : survey(file, machines, save));
+        } finally {
+            early.cancel(true);
+        }
+    }
+
+    private static Optional<MachineSurvey> findResult(FutureTask<MachineSurvey> survey)
+            throws InterruptedException {
+        try {
+            return Optional.of(survey.get());
+        } catch (ExecutionException _) {
+            return Optional.empty(); // the next survey reports a failure that lasts
+        }
+    }
+
+    private static List<?> locations(List<Machine> machines) {
+        return machines.stream()
+                .map(each -> List.of(each.id(), each.state(), each.addresses(), each.network()))
+                .toList();
+    }
+
+    private MachineSurvey survey(ClusterFile file, List<Machine> machines, boolean save)
+            throws InterruptedException {
+        List<Machine> active =
+                machines.stream()
+                        .filter(machine -> machine.state() == MachineState.ACTIVE)
+                        .toList();
+        return MachineSurvey.of(cluster, apis, file, active, save, save ? onBroken : _ -> {});
     }
 
     /// Leaves out cloud machines that `up` ordered, and that failed or disappeared before they ever ran. They count as missing, and

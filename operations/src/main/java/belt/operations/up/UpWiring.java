@@ -41,6 +41,7 @@ public final class UpWiring {
     private final MachinesWiring machines;
     private final ApplicationsWiring applications;
     private final MembershipWiring membership;
+    private final EarlySshCheck sshCheck = new EarlySshCheck();
 
     public UpWiring(Invocation context) {
         this.context = context;
@@ -110,6 +111,7 @@ public final class UpWiring {
                                         .withRunningMachines()
                                         .withHello(compose.runsHello()),
                         () -> membership.expiredNodes(Progress.NONE),
+                        sshCheck,
                         access.apis(),
                         skipped,
                         context.out()),
@@ -264,6 +266,7 @@ public final class UpWiring {
                 context.cluster(),
                 workspace.listing(),
                 access.apis(),
+                sshCheck::start,
                 context.environment().clock());
     }
 

@@ -35,6 +35,7 @@ public final class WorkerRepairs {
     private final Supplier<ClusterSsh> ssh;
     private final Supplier<NodeProvisioning> provisioning;
     private final Supplier<ExpiredNodes> expired;
+    private final EarlySshCheck sshCheck;
     private final Apis apis;
     private final SkippedWorkers skipped;
     private final Reporter out;
@@ -47,6 +48,7 @@ public final class WorkerRepairs {
             Supplier<ClusterSsh> ssh,
             Supplier<NodeProvisioning> provisioning,
             Supplier<ExpiredNodes> expired,
+            EarlySshCheck sshCheck,
             Apis apis,
             SkippedWorkers skipped,
             Reporter out) {
@@ -54,6 +56,7 @@ public final class WorkerRepairs {
         this.ssh = ssh;
         this.provisioning = provisioning;
         this.expired = expired;
+        this.sshCheck = sshCheck;
         this.apis = apis;
         this.skipped = skipped;
         this.out = out;
@@ -82,7 +85,7 @@ public final class WorkerRepairs {
 
     private void repair(NodeProvisioning setup, List<Machine> machines) {
         try {
-            List<Outcome<Machine>> checked = SshCheck.run(machines);
+            List<Outcome<Machine>> checked = sshCheck.finish(machines);
             outcomes.addAll(checked);
             List<Outcome<Machine>> probed =
                     SshCheck.runCommand(ssh, OutcomeSummary.values(checked));

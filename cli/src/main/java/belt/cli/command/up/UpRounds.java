@@ -62,6 +62,7 @@ final class UpRounds {
     private final PlanExecutor executor;
     private final Call call;
     private final ClusterContext context;
+    private final UpWiring wiring;
     private final ClusterFile file;
     private final ComposePart compose;
     private final List<ProviderType> needs;
@@ -83,6 +84,7 @@ final class UpRounds {
         this.executor = executor;
         this.call = call;
         this.context = context;
+        this.wiring = new UpWiring(context);
         this.file = file;
         this.compose = compose;
         this.needs = needs;
@@ -113,11 +115,9 @@ final class UpRounds {
 
     private int runRound() throws InterruptedException {
         Comparison plan = compare();
-        Deployment deployment = new UpWiring(context).deployment(file, compose, plan);
+        Deployment deployment = wiring.deployment(file, compose, plan);
         if (call.planning()) {
-            new UpWiring(context)
-                    .costEstimate(Progress.NONE)
-                    .checkQuotas(plan.steps(), call.again());
+            wiring.costEstimate(Progress.NONE).checkQuotas(plan.steps(), call.again());
         }
         // --plan needs no credentials, so it asks for no prices
         Quote quote = call.planning() || plan.isEmpty() ? Quote.NONE : quote(plan);
@@ -125,7 +125,7 @@ final class UpRounds {
     }
 
     private Comparison compare() throws InterruptedException {
-        ClusterComparer comparer = new UpWiring(context).comparer(file, compose);
+        ClusterComparer comparer = wiring.comparer(file, compose);
         return fresh && call.planning()
                 ? comparer.compareNew()
                 : comparer.compare(call.access().writes());
@@ -141,15 +141,14 @@ final class UpRounds {
         lastSkipped = skipped;
         try {
             executor.run(
-                    new UpWiring(context)
-                            .runner(
-                                    file,
-                                    compose,
-                                    deployment,
-                                    quote,
-                                    skipped,
-                                    recorder,
-                                    () -> call.progress("up")),
+                    wiring.runner(
+                            file,
+                            compose,
+                            deployment,
+                            quote,
+                            skipped,
+                            recorder,
+                            () -> call.progress("up")),
                     plan);
         } catch (BeltException e) {
             warn(call, skipped);
@@ -266,7 +265,7 @@ final class UpRounds {
 
     private Quote quote(Comparison plan) throws InterruptedException {
         try (Progress progress = call.progress("plan")) {
-            return new UpWiring(context).costEstimate(progress).of(plan.steps(), call.again());
+            return wiring.costEstimate(progress).of(plan.steps(), call.again());
         }
     }
 
