@@ -2,6 +2,7 @@
 import dataclasses
 import json
 import math
+import os
 import pathlib
 import re
 import sys
@@ -103,7 +104,16 @@ class Life:
     def everyday_commands(self) -> list[bed.Measurement]:
         return [self.deploy("deployment"), self.up("unchanged up"), self.step("doctor", 1)]
 
+    def read_logs(self) -> None:
+        result = self.step("service logs --tail 1 site_web", 1, name="service logs")
+        text = pathlib.Path("service-logs.log").read_text()
+        self.require(len(set(re.findall(r"@(sim\d+) ", text))) == self.healthy(), "the log lacks healthy workers")
+        self.require("nodes are not available: sim" in text, "the log does not name the broken workers")
+        self.require(result.requests < self.workers, "reading the log needs a request for each task")
+
     def other_commands(self) -> None:
+        os.environ.update(BELT_BACKUP_PASSPHRASE="env:PASSPHRASE", PASSPHRASE="fleet benchmark")
+        self.read_logs()
         self.change_stack()
         self.step("stack deploy -c compose.yaml site", 0, name="stack deploy")
         for line, codes in catalog.measured():
@@ -156,7 +166,9 @@ def whole(life: Life) -> None:
 def quick(life: Life) -> None:
     """Compares counts before and after halving. Both sizes exceed the sample of workers that doctor contacts."""
     life.create()
+    life.deploy("first deployment")
     life.break_workers()
+    life.read_logs()
     large = life.everyday_commands()
     life.upgrade_to_broken_daemon()
     life.halve()

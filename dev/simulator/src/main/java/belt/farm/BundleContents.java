@@ -35,6 +35,18 @@ final class BundleContents {
         this.directories = List.copyOf(directories);
     }
 
+    /// Reads the bundles that exist now, so that no measured command waits for it.
+    void readAll() throws IOException {
+        for (Path directory : directories.stream().filter(Files::exists).toList()) {
+            try (var archives =
+                    Files.newDirectoryStream(
+                            directory, "beltd-*-linux-" + MachineFacts.ARCHITECTURE + ".tar.gz")) {
+                archives.forEach(each ->
+                        of(each.getFileName().toString().replaceAll("^beltd-|-linux-.*", "")));
+            }
+        }
+    }
+
     Contents of(String version) {
         return versions.computeIfAbsent(version, this::read);
     }

@@ -71,6 +71,7 @@ final class CloudFarm implements FarmSshd.Machines {
                 new CloudFarm(
                         Path.of(args[0]),
                         new BundleContents(Stream.of(args).skip(1).map(Path::of).toList()));
+        farm.bundles.readAll();
         farm.listen();
         var input = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
         for (String line = input.readLine(); line != null; line = input.readLine()) {

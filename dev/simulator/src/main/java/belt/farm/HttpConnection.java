@@ -13,8 +13,12 @@ final class HttpConnection {
     record Request(String method, URI target, String body) {}
 
     /// @param headers lines that end with CRLF
-    /// @param body is written as JSON
+    /// @param body is written as JSON, unless it is a string
     record Response(int status, String headers, Object body) {
+        String text() {
+            return body instanceof String plain ? plain : Json.compact(body);
+        }
+
         static Response ok(Object body) {
             return new Response(200, "", body);
         }
@@ -34,7 +38,7 @@ final class HttpConnection {
             for (String head = readHead(in); !head.isEmpty(); head = readHead(in)) {
                 Request request = readRequest(head, in);
                 Response response = handler.respond(request);
-                String body = request.method().equals("HEAD") ? "" : Json.compact(response.body());
+                String body = request.method().equals("HEAD") ? "" : response.text();
                 out.write(
                         "HTTP/1.1 %d \r\n%sContent-Type: application/json\r\nContent-Length: %d\r\n\r\n%s"
                                 .formatted(

@@ -3,6 +3,7 @@ package belt.farm;
 import belt.core.ShellWords;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /// A shell script that belt has sent. It is read, not executed.
 record Script(String text) {
@@ -16,16 +17,19 @@ record Script(String text) {
 
     /// The first group of each match.
     List<String> findAll(String pattern) {
+        return matches(pattern).toList();
+    }
+
+    private Stream<String> matches(String pattern) {
         return Pattern.compile(pattern, Pattern.MULTILINE)
                 .matcher(text)
                 .results()
-                .map(match -> match.group(1))
-                .toList();
+                .map(match -> match.group(1));
     }
 
     /// The first group of the first match.
     String find(String pattern) {
-        return findAll(pattern).stream()
+        return matches(pattern)
                 .findFirst()
                 .orElseThrow(() -> new IllegalArgumentException("the script has no " + pattern));
     }
@@ -36,9 +40,10 @@ record Script(String text) {
                 "",
                 words(
                         find(
-                                "(?:^|\\s)"
+                                name
+                                        + "=(?<!\\S"
                                         + name
-                                        + "=((?:'[^']*+'|\"[^\"]*+\"|\\\\.|[^\\s'\"\\\\]++)*+)")));
+                                        + "=)((?:'[^']*+'|\"[^\"]*+\"|\\\\.|[^\\s'\"\\\\]++)*+)")));
     }
 
     /// The here-document that follows a pattern.

@@ -40,6 +40,9 @@ record WorkerApi(ClusterNode node, SimulatedRuntime runtime) implements HttpConn
                     "/belt/v1/diagnosis/requests",
                     "/belt/v1/diagnosis/drops" ->
                     Response.ok(Map.of());
+            case "/metrics" -> new Response(200, "", metrics());
+            case "/belt/v1/volume-copies" -> Response.ok(Map.of("Copies", List.of()));
+            case "/belt/v1/raft", "/belt/v1/logs" -> Response.ok(Map.of());
             case "/containers/json" -> Response.ok(List.of());
             case "/swarm/join" -> join(request.body());
             default -> {
@@ -53,6 +56,18 @@ record WorkerApi(ClusterNode node, SimulatedRuntime runtime) implements HttpConn
                 yield new Response(404, "", Map.of("message", "page not found"));
             }
         };
+    }
+
+    private String metrics() {
+        long end =
+                node.apiTls()
+                        .current()
+                        .credentials()
+                        .certificate()
+                        .getNotAfter()
+                        .toInstant()
+                        .getEpochSecond();
+        return "belt_api_certificate_expiry_timestamp_seconds " + end + "\n";
     }
 
     private String id() {

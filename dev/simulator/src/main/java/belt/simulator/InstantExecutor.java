@@ -7,6 +7,8 @@ import belt.agent.task.Observation;
 import belt.agent.task.TaskWork;
 import belt.engine.LogQuery;
 import belt.model.TaskId;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
@@ -62,6 +64,9 @@ public final class InstantExecutor implements Executor {
         public void remove() {}
 
         @Override
-        public void logs(LogQuery query, LogQuery.Sink sink) {}
+        public void logs(LogQuery query, LogQuery.Sink sink) throws InterruptedException {
+            String time = query.timestamps() ? Instant.now() + " " : "";
+            sink.line(1, (time + "started\n").getBytes(StandardCharsets.UTF_8));
+        }
     }
 }
