@@ -48,21 +48,28 @@ public final class NodeQuery<T> {
                                 json.text("Version"), json.text("KernelVersion")));
     }
 
-    /// When the node's certificate for the cluster expires; empty outside a cluster.
-    public static NodeQuery<Optional<Instant>> certificateExpiry() {
-        String name = "belt_node_certificate_expiry_timestamp_seconds ";
+    /// When a node's certificates expire.
+    ///
+    /// @param node empty outside a cluster
+    /// @param api empty if the node has no API certificate
+    public record CertificateExpiry(Optional<Instant> node, Optional<Instant> api) {}
+
+    public static NodeQuery<CertificateExpiry> certificateExpiry() {
         return new NodeQuery<>(
                 "/metrics",
                 (_, body) ->
-                        new String(body, StandardCharsets.UTF_8)
-                                .lines()
-                                .filter(line -> line.startsWith(name))
-                                .findFirst()
-                                .map(line ->
-                                        Instant.ofEpochSecond(
-                                                (long)
-                                                        Double.parseDouble(
-                                                                line.substring(name.length())))));
+                        new CertificateExpiry(findExpiry(body, "node"), findExpiry(body, "api")));
+    }
+
+    private static Optional<Instant> findExpiry(byte[] metrics, String kind) {
+        String name = "belt_" + kind + "_certificate_expiry_timestamp_seconds ";
+        return new String(metrics, StandardCharsets.UTF_8)
+                .lines()
+                .filter(line -> line.startsWith(name))
+                .findFirst()
+                .map(line ->
+                        Instant.ofEpochSecond(
+                                (long) Double.parseDouble(line.substring(name.length()))));
     }
 
     /// Fails with `NotFound` on a node that is too old to keep copies of volumes.

@@ -65,7 +65,7 @@ class ExpiryTest {
                     "the leader names the expiry",
                     () -> cluster.api().nodes().require(restored.id()).message(),
                     text -> text.contains("certificate expired at"));
-            assertThat(restored.api().ask(NodeQuery.certificateExpiry()).orElseThrow())
+            assertThat(restored.api().ask(NodeQuery.certificateExpiry()).node().orElseThrow())
                     .isBefore(aging.clock.instant());
         }
     }

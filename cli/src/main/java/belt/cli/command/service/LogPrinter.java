@@ -1,20 +1,19 @@
 package belt.cli.command.service;
 
+import belt.client.ClientProblem;
 import belt.client.ClusterClient;
 import belt.client.LogClient;
 import belt.client.LogStream;
 import belt.client.NodeSummary;
 import belt.client.ServiceSummary;
-import belt.client.TaskSummary;
 import belt.core.BeltException;
 import belt.core.Deadline;
-import belt.operations.applications.service.TaskName;
+import belt.core.NameRanges;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
@@ -22,13 +21,15 @@ import java.util.concurrent.ExecutorCompletionService;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /// Prints the logs of a task or of several services, each line with the name of its task.
 public final class LogPrinter {
     private static final Duration LIST_INTERVAL = Duration.ofSeconds(2);
-    private static final int MAX_NAMED_IN_ADVANCE = 5;
+    private static final Pattern UNAVAILABLE_NODE =
+            Pattern.compile("node (\\w+) is not available(, )?");
 
     private final ClusterClient client;
     private final LogClient.Query query;
@@ -36,9 +37,7 @@ public final class LogPrinter {
     private final PrintStream out;
     private final PrintStream err;
     private final Set<String> hiddenTasks = ConcurrentHashMap.newKeySet();
-    private final Map<String, String> taskNames = new ConcurrentHashMap<>();
-    private final Map<String, ServiceSummary> servicesById = new ConcurrentHashMap<>();
-    private final Map<String, NodeSummary> nodesById = new ConcurrentHashMap<>();
+    private final LogPrefixes prefixes;
 
     public LogPrinter(
             ClusterClient client,
@@ -47,6 +46,7 @@ public final class LogPrinter {
             PrintStream out,
             PrintStream err) {
         this.client = client;
+        this.prefixes = new LogPrefixes(client);
         this.query = query;
         this.prefixed = prefixed;
         this.out = out;
@@ -62,15 +62,8 @@ public final class LogPrinter {
     }
 
     public void printService(ServiceSummary service) {
-        servicesById.put(service.id(), service);
-        if (prefixed && service.spec().replicated() && service.desired() <= MAX_NAMED_IN_ADVANCE) {
-            // Once the log occupies the connection, a lookup needs another TLS handshake.
-            var filters =
-                    Map.of("service", List.of(service.id()), "desired-state", List.of("running"));
-            client.tasks().list(filters, 1, MAX_NAMED_IN_ADVANCE).stream()
-                    .filter(task -> !task.nodeId().isEmpty())
-                    .limit(MAX_NAMED_IN_ADVANCE)
-                    .forEach(task -> taskNames.put(task.id(), name(task.id(), _ -> task)));
+        if (prefixed) {
+            prefixes.prepare(service);
         }
         print(client.logs().service(service.id(), query));
     }
@@ -173,40 +166,53 @@ public final class LogPrinter {
                     return; // the reader of a pipe has exited
                 }
             }
+        } catch (BeltException.OperationFailed e) {
+            throw withNodeNames(e);
         }
+    }
+
+    /// The managers report unavailable nodes in Docker's words, by ID. The exit code remains Docker's.
+    private BeltException withNodeNames(BeltException.OperationFailed failure) {
+        String message = String.valueOf(failure.getMessage());
+        Set<String> ids =
+                UNAVAILABLE_NODE
+                        .matcher(message)
+                        .results()
+                        .map(match -> match.group(1))
+                        .collect(Collectors.toSet());
+        if (ids.isEmpty()) {
+            return failure;
+        }
+        var names = new ArrayList<String>();
+        for (NodeSummary node : client.nodes().list()) {
+            if (ids.remove(node.id())) {
+                names.add(node.hostname());
+            }
+        }
+        names.addAll(ids);
+        String others =
+                UNAVAILABLE_NODE
+                        .matcher(message)
+                        .replaceAll("")
+                        .replaceFirst(".*?reasons: ", "")
+                        .strip();
+        var named =
+                new BeltException.OperationFailed(
+                                ClientProblem.FAILED,
+                                "the log is incomplete because nodes are not available: "
+                                        + NameRanges.of(names),
+                                failure)
+                        .withRemedy("belt node ls");
+        return others.isEmpty() ? named : named.withDetail(others);
     }
 
     private void printLine(LogStream.Line line) {
         if (hiddenTasks.contains(line.taskId())) {
             return;
         }
-        String prefix =
-                prefixed ? taskNames.computeIfAbsent(line.taskId(), this::name) + "    | " : "";
+        String prefix = prefixed ? prefixes.of(line.taskId()) + "    | " : "";
         PrintStream to = line.error() ? err : out;
         to.println(prefix + line.text());
         to.flush();
-    }
-
-    private String name(String taskId) {
-        return name(taskId, client.tasks()::require);
-    }
-
-    /// For example `web.1.k2j5q0x8y1ab@node1`.
-    private String name(String taskId, Function<String, TaskSummary> lookup) {
-        try {
-            TaskSummary task = lookup.apply(taskId);
-            ServiceSummary service =
-                    servicesById.computeIfAbsent(task.serviceId(), client.services()::require);
-            NodeSummary node = nodesById.computeIfAbsent(task.nodeId(), client.nodes()::require);
-            return service.name()
-                    + "."
-                    + TaskName.slotOf(task)
-                    + "."
-                    + TaskTable.id(taskId, false)
-                    + "@"
-                    + node.hostname();
-        } catch (BeltException.NotFound _) {
-            return TaskTable.id(taskId, false); // removed meanwhile: its output still counts
-        }
     }
 }

@@ -74,7 +74,18 @@ final class SupportBundleCommand implements Command {
                                             Build.text(),
                                             System.getProperty("java.version", "unknown"),
                                             clusterContext.config().driver());
-                    bundle.write(file, Map.of("belt.txt", about, "belt.log", log()), machines);
+                    List<Machine> detailed = asked.isEmpty() ? bundle.sample(machines) : machines;
+                    bundle.write(
+                            file, Map.of("belt.txt", about, "belt.log", log()), machines, detailed);
+                    if (detailed.size() < machines.size()) {
+                        call.out()
+                                .say(
+                                        "logs of "
+                                                + detailed.size()
+                                                + " of "
+                                                + machines.size()
+                                                + " nodes are included; select others with --nodes");
+                    }
                     call.out()
                             .answer(
                                     Result.of("file", file.toString())

@@ -15,6 +15,8 @@ import belt.model.state.HostCertificate;
 import belt.operations.access.api.Apis;
 import belt.operations.access.api.NodeQueries;
 import belt.operations.access.ssh.ApiRoutes;
+import belt.operations.workspace.cluster.Nodes;
+import belt.operations.workspace.cluster.OutcomeSummary;
 import belt.operations.workspace.cluster.StoppedMachines;
 import belt.operations.workspace.invocation.Reporter;
 import belt.operations.workspace.state.ClusterState;
@@ -35,7 +37,9 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -73,29 +77,45 @@ public final class CertificateInspector {
             throws InterruptedException {
         Instant now = now();
         var all = new ArrayList<>(ofOperator(now));
-        all.addAll(collect(machines, machine -> Optional.of(ofApi(machine, now))));
-        all.addAll(ofNodes(machines));
+        Map<String, Outcome<NodeQuery.CertificateExpiry>> reports = ask(machines);
+        all.addAll(
+                collect(
+                        machines,
+                        machine -> Optional.of(ofApi(machine, reports.get(machine.name()), now))));
+        all.addAll(ofNodes(reports));
         return List.copyOf(all);
     }
 
     /// The node certificates of the machines that answer and are in a cluster.
     public List<CertificateStatus> ofNodes(Collection<Machine> machines)
             throws InterruptedException {
-        Apis clients = apis.get();
-        List<Machine> asked =
-                machines.stream().filter(machine -> !StoppedMachines.isRecorded(machine)).toList();
-        if (asked.isEmpty() || !clients.hasCredentials()) {
-            return List.of();
-        }
+        return ofNodes(ask(machines));
+    }
+
+    private List<CertificateStatus> ofNodes(
+            Map<String, Outcome<NodeQuery.CertificateExpiry>> reports) {
         var found = new ArrayList<CertificateStatus>();
-        for (var outcome :
-                NodeQueries.open(clients, asked, Reporter.SILENT)
-                        .ask(NodeQuery.certificateExpiry())) {
-            if (outcome instanceof Outcome.Done<Optional<Instant>>(var name, var expiry)) {
-                expiry.ifPresent(end -> found.add(CertificateStatus.ofNode(name, end, now())));
+        for (var report : reports.values()) {
+            if (report instanceof Outcome.Done<NodeQuery.CertificateExpiry>(var name, var expiry)) {
+                expiry.node()
+                        .ifPresent(end -> found.add(CertificateStatus.ofNode(name, end, now())));
             }
         }
         return found;
+    }
+
+    private Map<String, Outcome<NodeQuery.CertificateExpiry>> ask(Collection<Machine> machines)
+            throws InterruptedException {
+        Apis clients = apis.get();
+        List<Machine> asked =
+                machines.stream().filter(machine -> !StoppedMachines.isRecorded(machine)).toList();
+        var reports = new LinkedHashMap<String, Outcome<NodeQuery.CertificateExpiry>>();
+        if (!asked.isEmpty() && clients.hasCredentials()) {
+            NodeQueries.open(clients, asked, Reporter.SILENT)
+                    .ask(NodeQuery.certificateExpiry())
+                    .forEach(report -> reports.put(report.node(), report));
+        }
+        return reports;
     }
 
     /// The certificates that the proxy serves for HTTPS routes, and those that it lacks.
@@ -147,12 +167,24 @@ public final class CertificateInspector {
     }
 
     /// Once the recorded certificate is due, the node should have renewed it, so the node is asked. One that the leader issued is not recorded.
-    private CertificateStatus ofApi(Machine machine, Instant now) {
+    private CertificateStatus ofApi(
+            Machine machine, @Nullable Outcome<NodeQuery.CertificateExpiry> report, Instant now) {
         X509Certificate stored = read(cluster.serverCertificate(machine.name()));
         var recorded =
                 CertificateStatus.of(machine.name(), CertificateStatus.Kind.SERVER, stored, now);
         if (stored != null && !Validity.of(stored).needsRenewal(now)) {
             return recorded;
+        }
+        if (report instanceof Outcome.Done<NodeQuery.CertificateExpiry>(_, var expiry)
+                && expiry.api().isPresent()) {
+            return CertificateStatus.ofServer(machine.name(), expiry.api().get(), now);
+        }
+        if (stored == null
+                && report instanceof Outcome.Failed<?> failed
+                && failed.problem() instanceof BeltException.Unreachable
+                && Nodes.isNode(cluster, machine)) {
+            return CertificateStatus.silent(
+                    machine.name(), "unknown: " + OutcomeSummary.reason(failed));
         }
         try {
             CertificateStatus live = presented(machine, null, now);
@@ -195,7 +227,7 @@ public final class CertificateInspector {
                         .filter(machine ->
                                 expiresSoon(cluster.serverCertificate(machine.name()), now))
                         .limit(MAX_WARNINGS)
-                        .map(machine -> ofApi(machine, now));
+                        .map(machine -> ofApi(machine, null, now));
         boolean own =
                 expiresSoon(cluster.folder().resolve("certs/ca.pem"), now)
                         || expiresSoon(cluster.folder().resolve("certs/cert.pem"), now);

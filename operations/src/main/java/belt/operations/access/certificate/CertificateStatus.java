@@ -48,14 +48,21 @@ public record CertificateStatus(
         if (certificate == null) {
             return "missing";
         }
-        Instant end = certificate.getNotAfter().toInstant();
+        return now.isBefore(certificate.getNotBefore().toInstant())
+                ? "not valid yet"
+                : expiry(certificate.getNotAfter().toInstant(), now);
+    }
+
+    private static String expiry(Instant end, Instant now) {
         if (!now.isBefore(end)) {
             return "expired";
         }
-        if (now.isBefore(certificate.getNotBefore().toInstant())) {
-            return "not valid yet";
-        }
         return now.isBefore(end.minus(NOTICE)) ? "" : "expires soon";
+    }
+
+    /// An API certificate whose end the node has reported.
+    static CertificateStatus ofServer(String owner, Instant end, Instant now) {
+        return new CertificateStatus(owner, Kind.SERVER, end, expiry(end, now), false);
     }
 
     /// A node certificate never counts as expiring soon, because its whole lifetime may be an hour.

@@ -49,7 +49,7 @@ public record RevocationDelivery(ClusterState cluster, Apis apis, int parallel) 
         write(RetiredKeys.REVOKED_OPERATORS, known);
 
         Set<Machine> answering =
-                apis.answering(machines).stream()
+                apis.answeringPromptly(machines).stream()
                         .map(Apis.Reached::machine)
                         .collect(Collectors.toSet());
         var jobs =

@@ -13,6 +13,7 @@ import belt.model.state.GroupDecision;
 import belt.model.state.GroupStatus;
 import belt.model.state.OperationRecord;
 import belt.operations.access.api.Apis;
+import belt.operations.access.api.MachineNodes;
 import belt.operations.diagnosis.doctor.Diagnosis;
 import belt.operations.diagnosis.doctor.Examination;
 import belt.operations.workspace.invocation.Limits;
@@ -31,6 +32,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
@@ -42,6 +44,7 @@ public final class SupportBundle {
     private static final int MAX_TASKS = 20_000;
 
     private static final int LOG_LINES = 2_000;
+    private static final int MAX_MACHINES = 64;
 
     private final Apis apis;
     private final Examination examination;
@@ -82,11 +85,36 @@ public final class SupportBundle {
         }
     }
 
-    /// Asks the managers about the cluster, and each of these machines about itself.
-    private void collect(List<Machine> machines) throws InterruptedException {
+    /// The machines whose logs are included by default. In a large cluster, these are the managers, some workers that are not ready, and
+    /// some that are.
+    public List<Machine> sample(List<Machine> machines) throws InterruptedException {
+        if (machines.size() <= MAX_MACHINES) {
+            return machines;
+        }
+        MachineNodes nodes;
+        try {
+            nodes = apis.machineNodes(apis.manager().client().nodes().list());
+        } catch (BeltException _) {
+            return machines; // Without a leader, it is not known which machines matter.
+        }
+        var groups =
+                machines.stream()
+                        .collect(
+                                Collectors.groupingBy(machine ->
+                                        nodes.findOfMachine(machine.name())
+                                                .map(node ->
+                                                        List.of(node.manager(), node.ready()))));
+        return groups.values().stream()
+                .flatMap(group -> group.stream().limit(MAX_MACHINES / groups.size()))
+                .toList();
+    }
+
+    /// Asks the managers about the cluster, and each of the detailed machines about itself.
+    private void collect(List<Machine> machines, List<Machine> detailed)
+            throws InterruptedException {
         cluster();
         List<Fanout.Job<Machine>> jobs =
-                machines.stream()
+                detailed.stream()
                         .map(each -> new Fanout.Job<>(each.name(), () -> node(each)))
                         .toList();
 
@@ -222,8 +250,10 @@ public final class SupportBundle {
     /// Writes the file, readable for its owner only.
     ///
     /// @param own further texts by name, such as the operator's log
+    /// @param detailed those of the machines whose logs and reports are included
     /// @throws BeltException.OperationFailed if it exists or cannot be written
-    public void write(Path file, Map<String, String> own, List<Machine> machines)
+    public void write(
+            Path file, Map<String, String> own, List<Machine> machines, List<Machine> detailed)
             throws InterruptedException {
         try {
             Files.createFile(
@@ -234,7 +264,7 @@ public final class SupportBundle {
                     new ZipOutputStream(new BufferedOutputStream(Files.newOutputStream(file)))) {
                 zip = open;
                 own.forEach(this::add);
-                collect(machines);
+                collect(machines, detailed);
                 IOException failed = failure;
                 if (failed != null) {
                     throw failed;

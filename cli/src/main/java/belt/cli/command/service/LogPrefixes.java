@@ -1,0 +1,95 @@
+package belt.cli.command.service;
+
+import belt.client.ClusterClient;
+import belt.client.ServiceSummary;
+import belt.client.TaskSummary;
+import belt.core.BeltException;
+import belt.operations.applications.service.TaskName;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/// The task names in front of log lines, for example `web.1.k2j5q0x8y1ab@node1`. Thread-safe.
+final class LogPrefixes {
+    private static final int MAX_NAMED_IN_ADVANCE = 5;
+
+    /// After this many lookups of single tasks, listing a service's tasks and all nodes saves round trips.
+    private static final int LOOKUPS_PER_LISTING = 10;
+
+    /// Keeps the listings of a large service rare while its tasks are being replaced.
+    private static final int LISTED_TASKS_PER_LOOKUP = 100;
+
+    private final ClusterClient client;
+    private final Map<String, String> names = new HashMap<>();
+    private final Map<String, ServiceSummary> services = new HashMap<>();
+    private final Map<String, String> hostnames = new HashMap<>();
+    private final Map<String, Integer> lookupsLeft = new HashMap<>();
+
+    LogPrefixes(ClusterClient client) {
+        this.client = client;
+    }
+
+    /// Call this before opening the log. Once the log occupies the connection, a lookup needs another TLS handshake.
+    synchronized void prepare(ServiceSummary service) {
+        services.put(service.id(), service);
+        if (service.spec().replicated() && service.desired() <= MAX_NAMED_IN_ADVANCE) {
+            var filters =
+                    Map.of("service", List.of(service.id()), "desired-state", List.of("running"));
+            client.tasks().list(filters, 1, MAX_NAMED_IN_ADVANCE).stream()
+                    .filter(task -> !task.nodeId().isEmpty())
+                    .limit(MAX_NAMED_IN_ADVANCE)
+                    .forEach(this::add);
+        }
+    }
+
+    synchronized String of(String taskId) {
+        if (!names.containsKey(taskId)) {
+            lookUp(taskId);
+        }
+        return names.computeIfAbsent(taskId, id -> TaskTable.id(id, false));
+    }
+
+    private void lookUp(String taskId) {
+        try {
+            TaskSummary task = client.tasks().require(taskId);
+            add(task);
+            int left = lookupsLeft.getOrDefault(task.serviceId(), LOOKUPS_PER_LISTING) - 1;
+            lookupsLeft.put(
+                    task.serviceId(),
+                    left > 0
+                            ? left
+                            : LOOKUPS_PER_LISTING
+                                    + addAll(task.serviceId()) / LISTED_TASKS_PER_LOOKUP);
+        } catch (BeltException.NotFound _) {
+            // The output of a removed task is printed with its ID.
+        }
+    }
+
+    /// @return the number of the service's tasks
+    private int addAll(String serviceId) {
+        client.nodes().list().forEach(node -> hostnames.put(node.id(), node.hostname()));
+        List<TaskSummary> tasks = client.tasks().list(Map.of("service", List.of(serviceId)));
+        tasks.stream().filter(task -> hostnames.containsKey(task.nodeId())).forEach(this::add);
+        return tasks.size();
+    }
+
+    private void add(TaskSummary task) {
+        try {
+            String service =
+                    services.computeIfAbsent(task.serviceId(), client.services()::require).name();
+            String node =
+                    hostnames.computeIfAbsent(
+                            task.nodeId(), id -> client.nodes().require(id).hostname());
+            names.put(
+                    task.id(),
+                    "%s.%s.%s@%s"
+                            .formatted(
+                                    service,
+                                    TaskName.slotOf(task),
+                                    TaskTable.id(task.id(), false),
+                                    node));
+        } catch (BeltException.NotFound _) {
+            // Its service or node has been removed.
+        }
+    }
+}
