@@ -29,6 +29,11 @@ final class FirstResponder<T> {
     private static final int LIKELY_MANAGERS = 3;
     private static final Duration MANAGERS_HEAD_START = Duration.ofSeconds(3);
 
+    /// Once a manager without a leader has answered, the search for a better one has these limits. During an election there is none.
+    private static final Duration SEARCH_FOR_BETTER = Duration.ofSeconds(5);
+
+    private static final int MAX_ASKED_FOR_BETTER = 32;
+
     private final Function<Machine, T> ping;
     private final ToIntFunction<T> rank;
     private final BlockingQueue<Outcome<T>> heard = new LinkedBlockingQueue<>();
@@ -40,7 +45,7 @@ final class FirstResponder<T> {
     private @Nullable BeltException refusal;
 
     /// @param ping throws Unreachable if a machine does not answer
-    /// @param rank of an answer: 0 is suitable, and the lower the better
+    /// @param rank of an answer: 0 is suitable, 1 is acceptable after a short search, and the lower the better
     FirstResponder(Function<Machine, T> ping, ToIntFunction<T> rank) {
         this.ping = ping;
         this.rank = rank;
@@ -61,19 +66,35 @@ final class FirstResponder<T> {
         if (machines.size() > MAX_PARALLEL) {
             askLikelyManagers(open);
         }
-        while (!hasSuitable()) {
-            while (running < MAX_PARALLEL && !open.isEmpty()) {
-                start(open.remove());
-            }
-            if (running == 0) {
-                break;
-            }
+        while (!hasAcceptable() && startMore(open)) {
             hear(heard.take());
+        }
+        if (!hasSuitable()) {
+            searchForBetter(new ArrayDeque<>(open.stream().limit(MAX_ASKED_FOR_BETTER).toList()));
         }
         if (refusal != null && !hasSuitable()) {
             throw refusal;
         }
         return Optional.ofNullable(best);
+    }
+
+    private void searchForBetter(Deque<Machine> open) throws InterruptedException {
+        Deadline deadline = Deadline.in(SEARCH_FOR_BETTER);
+        while (!hasSuitable() && !deadline.passed() && startMore(open)) {
+            hear(heard.poll(deadline.left().toNanos(), TimeUnit.NANOSECONDS));
+        }
+    }
+
+    /// @return whether an answer is outstanding
+    private boolean startMore(Deque<Machine> open) {
+        while (running < MAX_PARALLEL && !open.isEmpty()) {
+            start(open.remove());
+        }
+        return running > 0;
+    }
+
+    private boolean hasAcceptable() {
+        return best != null && rank.applyAsInt(best) <= 1;
     }
 
     private boolean hasSuitable() {
