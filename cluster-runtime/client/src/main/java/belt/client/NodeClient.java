@@ -28,6 +28,15 @@ public final class NodeClient {
                 api.getList("/nodes?compact=2" + filters(filters).replace('?', '&')));
     }
 
+    /// The nodes with these host names. An older manager also returns those whose names begin with one of them.
+    public List<NodeSummary> named(List<String> names) {
+        return NodeDecoder.decodeCompact(
+                api.getList(
+                        "/nodes?compact=2"
+                                + filters(Map.of("name", names)).replace('?', '&')
+                                + "&exact=1"));
+    }
+
     /// @param name id, host name, or id prefix
     public NodeSummary require(String name) {
         return NodeDecoder.decode(api.getObject("/nodes/" + word(name)));

@@ -78,7 +78,7 @@ public final class MachineNodes {
         }
         List<Machine> machines = cluster.inventory().read().machines();
         Map<String, String> ids = cluster.inventory().nodeIds().of(machines);
-        var nodes = new ArrayList<>(manager.nodes().list(Map.of("name", names)));
+        var nodes = new ArrayList<>(manager.nodes().named(names));
         List<String> missing =
                 names.stream()
                         .flatMap(name -> Stream.ofNullable(ids.get(name)))

@@ -50,11 +50,19 @@ public final class NodesApi {
         Filters filters = Filters.parse(exchange, FILTERS);
         filters.requireWords("role", Set.of("worker", "manager"), "role");
         filters.requireWords("membership", Set.of("accepted", "pending"), "membership");
+        // belt's own parameter: as a prefix, node1 matches a third of 3,000 nodes.
+        boolean exact = exchange.query().lenientFlag("exact");
         List<Node> nodes =
                 cluster.store()
                         .read(view ->
                                 view.nodes().stream()
                                         .filter(node -> matches(node, filters))
+                                        .filter(node ->
+                                                !exact
+                                                        || filters.any(
+                                                                "name",
+                                                                node.description().hostname()
+                                                                        ::equals))
                                         .toList());
         Standings standings = standings(cluster);
         Set<NodeJson.Part> omissible = omissible(exchange.query());
