@@ -112,6 +112,7 @@ final class NodePlanner {
                 FILES,
                 List.of(
                         NodePaths.CONFIG,
+                        NodePaths.FALLBACK,
                         NodePaths.ENGINE_CONFIG,
                         NodePaths.ENGINE_OPTIONS,
                         NodePaths.ENGINE_DECLARED,
@@ -256,9 +257,9 @@ final class NodePlanner {
         boolean edited = differs(NodePaths.CONFIG, config, 0644);
         // another configuration may be one that the installed version cannot read
         NodeBundle bundle = edited ? offered : installedOr(offered);
-        boolean replaced = facts.files().containsKey(NodePaths.REPLACED);
-        if (!bundle.sha256().equals(facts.beltd().bundles().get(bundle.version()))) {
-            replaced |= facts.beltd().current().equals(bundle.version());
+        boolean installs = !bundle.sha256().equals(facts.beltd().bundles().get(bundle.version()));
+        Optional<String> fallback = keepFallback(bundle, installs);
+        if (installs) {
             installDnsmasq();
             installBundle(bundle);
         } else if (facts.beltd().current().isEmpty()) {
@@ -268,11 +269,6 @@ final class NodePlanner {
         }
         if (!facts.beltd().current().equals(bundle.version())) {
             steps.add(new Step.Link(NodePaths.CURRENT, bundle.version()));
-            if (facts.beltd().bundles().containsKey(facts.beltd().current())) {
-                planRollback(new Step.Link(NodePaths.CURRENT, facts.beltd().current()));
-            }
-        } else if (replaced) {
-            planRollback(restoreBuild(bundle));
         }
         file(NodePaths.CONFIG, config, 0644);
         String tls = tls();
@@ -288,13 +284,13 @@ final class NodePlanner {
             exemptFromNeedrestart();
         }
         startBeltd(Sha256.ofText(bundle.sha256() + config + tls + unit), edited);
-        if (replaced) {
+        if (fallback.isPresent()) {
             if (!steps.contains(beltd.awaitAnswer())) {
                 steps.add(beltd.awaitAnswer());
             }
-            steps.add(new Step.Remove(List.of(NodePaths.REPLACED)));
+            steps.add(new Step.Remove(List.of(NodePaths.FALLBACK, NodePaths.REPLACED)));
         }
-        removeOldBundles(bundle);
+        removeOldBundles(bundle, fallback.orElse(""));
     }
 
     /// Also where it is not installed yet.
@@ -314,24 +310,57 @@ final class NodePlanner {
                 : offered;
     }
 
-    private void planRollback(Step restore) {
-        rollback =
-                Optional.of(
-                        new NodePlan.Rollback(
-                                facts.beltd().current(),
-                                List.of(
-                                        new Step.Remove(List.of(NodePaths.APPLIED)),
-                                        restore,
-                                        beltd.run(Action.RESTART),
-                                        beltd.awaitAnswer())));
+    /// Records the working version before the build changes. The record of an interrupted run remains valid, since the current build
+    /// has then not proven itself.
+    ///
+    /// @return the recorded version
+    private Optional<String> keepFallback(NodeBundle bundle, boolean installs) {
+        String current = facts.beltd().current();
+        boolean replaced = facts.files().containsKey(NodePaths.REPLACED);
+        Optional<String> recorded =
+                facts.content(NodePaths.FALLBACK)
+                        .map(String::strip)
+                        .filter(version -> !version.isEmpty())
+                        .filter(version ->
+                                replaced || facts.beltd().bundles().containsKey(version));
+        if (recorded.isEmpty()) {
+            if (replaced) {
+                steps.add(new Step.Remove(List.of(NodePaths.REPLACED)));
+            }
+            if (!facts.beltd().bundles().containsKey(current)
+                    || (!installs && current.equals(bundle.version()))) {
+                return Optional.empty();
+            }
+            steps.add(new Step.WriteFile(NodePaths.FALLBACK, current + "\n", 0644));
+        }
+        String version = recorded.orElse(current);
+        boolean sameVersion = version.equals(bundle.version());
+        boolean setAside = (recorded.isPresent() && replaced) || (sameVersion && installs);
+        if (setAside || !sameVersion) {
+            planRollback(version, setAside);
+        }
+        return Optional.of(version);
     }
 
-    private static Step restoreBuild(NodeBundle bundle) {
+    private void planRollback(String version, boolean setAside) {
+        var back = new ArrayList<Step>();
+        back.add(new Step.Remove(List.of(NodePaths.APPLIED)));
+        if (setAside) {
+            back.add(restoreBuild(version));
+        }
+        back.add(new Step.Link(NodePaths.CURRENT, version));
+        back.add(new Step.Remove(List.of(NodePaths.FALLBACK)));
+        back.add(beltd.run(Action.RESTART));
+        back.add(beltd.awaitAnswer());
+        rollback = Optional.of(new NodePlan.Rollback(version, back));
+    }
+
+    private static Step restoreBuild(String version) {
         return new Step.Exec(
                 "restore the previous build of beltd",
                 ShellScript.load(NodePlanner.class, "restore-build.sh")
                         .with("replaced", NodePaths.REPLACED)
-                        .with("installed", NodePaths.BUNDLES + "/" + bundle.version())
+                        .with("installed", NodePaths.BUNDLES + "/" + version)
                         .text(),
                 Duration.ofMinutes(1));
     }
@@ -440,11 +469,10 @@ final class NodePlanner {
     }
 
     /// The previous version stays, for a rollback.
-    private void removeOldBundles(NodeBundle bundle) {
+    private void removeOldBundles(NodeBundle bundle, String previous) {
         List<String> old =
                 facts.beltd().bundles().keySet().stream()
-                        .filter(v ->
-                                !v.equals(bundle.version()) && !v.equals(facts.beltd().current()))
+                        .filter(v -> !v.equals(bundle.version()) && !v.equals(previous))
                         .sorted()
                         .map(v -> NodePaths.BUNDLES + "/" + v)
                         .toList();

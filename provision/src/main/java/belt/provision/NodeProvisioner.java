@@ -77,6 +77,15 @@ public final class NodeProvisioner {
         return List.copyOf(notes);
     }
 
+    /// Checks a new build of beltd once it responds, while the previous one can still be restored.
+    @FunctionalInterface
+    public interface BuildTrial {
+        BuildTrial NONE = _ -> {};
+
+        /// @throws BeltException.OperationFailed to roll the machine back
+        void await(String machine) throws InterruptedException;
+    }
+
     /// One machine and its spec.
     ///
     /// @param target how to log in
@@ -84,14 +93,16 @@ public final class NodeProvisioner {
     /// @param mayBoot whether it may still be starting; else one that accepts no login is given up within seconds
     /// @param awaitAddress whether its provider assigned its cluster address, which may then appear late
     /// @param replaceHostKey whether a first-boot host key is replaced; other operators learn of that only under the cluster's lock
+    /// @param trial decides whether a new build of beltd stays
     public record NodeRequest(
             SshTarget target,
             NodeSpec spec,
             boolean mayBoot,
             boolean awaitAddress,
-            boolean replaceHostKey) {
+            boolean replaceHostKey,
+            BuildTrial trial) {
         public NodeRequest(SshTarget target, NodeSpec spec) {
-            this(target, spec, true, false, true);
+            this(target, spec, true, false, true, BuildTrial.NONE);
         }
     }
 
@@ -237,7 +248,7 @@ public final class NodeProvisioner {
             }
             NodePlan planned = nodePlan(facts, wanted.spec(), wanted.target().user());
             carriers.locate(wanted.target().node(), planned.addresses().cluster());
-            notes.addAll(runOrRollBack(session, planned, listener, limits.stop()));
+            notes.addAll(runOrRollBack(session, planned, wanted.trial(), listener, limits.stop()));
             var steps = new ArrayList<>(planned.plan().steps());
             for (NodePlan.Promise promise : planned.promises()) {
                 steps.addAll(ensurePromise(session, promise, listener, limits.stop()));
@@ -258,15 +269,37 @@ public final class NodeProvisioner {
 
     /// Where a new version of beltd does not start, the former one runs again, and the failure says so.
     private List<String> runOrRollBack(
-            SshSession session, NodePlan planned, Listener listener, StopRequest stop)
+            SshSession session,
+            NodePlan planned,
+            BuildTrial trial,
+            Listener listener,
+            StopRequest stop)
             throws InterruptedException {
         var last = new AtomicReference<@Nullable Step>();
         try {
-            return run(
-                    session,
-                    planned.plan(),
-                    stages(planned, listener).andThen(event -> last.set(event.step())),
-                    stop);
+            Plan plan = planned.plan();
+            List<Step> steps = plan.steps();
+            int started =
+                    planned.rollback()
+                            .map(back -> steps.indexOf(back.steps().getLast()) + 1)
+                            .orElse(steps.size());
+            Consumer<StepEvent> events =
+                    stages(planned, listener).andThen(event -> last.set(event.step()));
+            var notes =
+                    new ArrayList<>(
+                            run(
+                                    session,
+                                    new Plan(plan.node(), steps.subList(0, started), plan.notes()),
+                                    events,
+                                    stop));
+            if (planned.rollback().isPresent()) {
+                trial.await(plan.node());
+                last.set(null);
+                var cleanUp =
+                        new Plan(plan.node(), steps.subList(started, steps.size()), List.of());
+                notes.addAll(run(session, cleanUp, _ -> {}, stop));
+            }
+            return notes;
         } catch (BeltException.OperationFailed e) {
             NodePlan.Rollback back = planned.rollback().orElseThrow(() -> e);
             if (back.steps().stream().noneMatch(step -> step.equals(last.get()))) {

@@ -287,11 +287,13 @@ class NodePlannerTest {
 
         assertThat(summaries(plan(facts)))
                 .containsExactly(
+                        "write /opt/belt/.fallback (0644)",
                         "install the node bundle 1.1",
                         "point /opt/belt/current to 1.1",
                         "restart beltd under belt's supervisor",
                         "write /etc/belt/.applied (0644)",
-                        "wait for /run/belt/docker.sock");
+                        "wait for /run/belt/docker.sock",
+                        "remove /opt/belt/.fallback, /opt/belt/.replaced");
     }
 
     @Test
@@ -300,7 +302,39 @@ class NodePlannerTest {
         bundles = BundleSource.of(new NodeBundle(Path.of("b"), "cd".repeat(32), "1.0", "x86_64"));
 
         assertThat(summaries(plan(facts)))
-                .endsWith("wait for /run/belt/docker.sock", "remove /opt/belt/.replaced");
+                .endsWith(
+                        "wait for /run/belt/docker.sock",
+                        "remove /opt/belt/.fallback, /opt/belt/.replaced");
+    }
+
+    @Test
+    void interruptedUpgradesRollBackToTheLastWorkingBuild() {
+        TestFacts facts =
+                converged(new TestFacts())
+                        .file(NodePaths.FALLBACK, "1.0\n", 0644)
+                        .folder(NodePaths.REPLACED, 0755)
+                        .beltd(
+                                new HostFacts.Beltd(
+                                        Map.of("1.0", "b", "2.0", "c"),
+                                        "2.0",
+                                        true,
+                                        true,
+                                        "",
+                                        true));
+        for (String version : List.of("1.0", "2.0", "3.0")) {
+            bundles =
+                    BundleSource.of(
+                            new NodeBundle(Path.of("b"), "cd".repeat(32), version, "x86_64"));
+            NodePlan planned = new NodePlanner(RENDERER, facts.build(), spec(), "root").plan();
+
+            assertThat(summaries(planned.plan()))
+                    .doesNotContain("write /opt/belt/.fallback (0644)", "remove /opt/belt/1.0");
+            assertThat(planned.rollback().orElseThrow().steps())
+                    .extracting(Step::summary)
+                    .containsSequence(
+                            "restore the previous build of beltd",
+                            "point /opt/belt/current to 1.0");
+        }
     }
 
     @Test

@@ -239,11 +239,13 @@ class NodeProvisionerIT {
         provisioner.run(session, plan, _ -> {}, StopRequest.NEVER);
         assertThat(plan.lines())
                 .containsExactly(
+                        "p1: write /opt/belt/.fallback (0644)",
                         "p1: install the node bundle 1.1",
                         "p1: point /opt/belt/current to 1.1",
                         "p1: restart beltd under belt's supervisor",
                         "p1: write /etc/belt/.applied (0644)",
-                        "p1: wait for /run/belt/docker.sock");
+                        "p1: wait for /run/belt/docker.sock",
+                        "p1: remove /opt/belt/.fallback, /opt/belt/.replaced");
         assertThat(text(session, "tail -n 1 /var/log/belt/beltd.log")).startsWith("stand-in 1.1");
 
         String broken = "#!/bin/sh\necho 'beltd.yaml:3: unknown key' >&2\nexit 2\n";
@@ -267,6 +269,21 @@ class NodeProvisionerIT {
         var sameVersion = List.of(new NodeRequest(LocalMachines.target(machine), rebuilt));
         assertThatThrownBy(() -> provision(hosts, sameVersion))
                 .hasMessageEndingWith("rolled back to beltd 1.1");
+        assertThat(text(session, "tail -n 1 /var/log/belt/beltd.log")).startsWith("stand-in 1.1");
+
+        var rejected =
+                new NodeRequest(
+                        LocalMachines.target(machine),
+                        spec(machine, FakeBundle.write(folder, "1.3"), List.of()),
+                        true,
+                        false,
+                        true,
+                        _ -> {
+                            throw new BeltException.OperationFailed(
+                                    ProvisionProblem.SERVICE_DID_NOT_START, "no session");
+                        });
+        assertThatThrownBy(() -> provision(hosts, List.of(rejected)))
+                .hasMessage("no session; rolled back to beltd 1.1");
         assertThat(text(session, "tail -n 1 /var/log/belt/beltd.log")).startsWith("stand-in 1.1");
     }
 

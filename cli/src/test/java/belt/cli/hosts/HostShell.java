@@ -113,7 +113,10 @@ record HostShell(Host host, ChangeGate gate) {
     private Result receive(String script, String content) throws ShutOut {
         String path = word("to=(\\S+)", script);
         var file = new Host.File(word("mode=0*(\\d+)", script), Optional.of(content));
-        String name = path.startsWith(NodePaths.BUNDLES) ? "the bundle" : path;
+        String name =
+                path.startsWith(NodePaths.BUNDLES) && !path.equals(NodePaths.FALLBACK)
+                        ? "the bundle"
+                        : path;
         return change("write " + name, () -> host.write(path, file));
     }
 

@@ -10,6 +10,9 @@ public final class NodePaths {
     /// The build that another build of the same version has replaced, until the new one has started.
     public static final String REPLACED = "/opt/belt/.replaced";
 
+    /// Names the last version that is known to work, until another build has proven itself. {@link #REPLACED} belongs to this version.
+    public static final String FALLBACK = "/opt/belt/.fallback";
+
     /// Followed by a digest: an archive that the machine keeps for the other machines of its site.
     public static final String KEPT_ARCHIVE = "/opt/belt/.kept-";
 

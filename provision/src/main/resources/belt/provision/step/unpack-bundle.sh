@@ -30,8 +30,8 @@ if [ ! -x ".new-$version/bin/beltd" ]; then
 fi
 [ -z "$runtime" ] || { rm -rf ".new-$version/runtime" && ln -s "$runtime" ".new-$version/runtime"; }
 echo "$sha256" >".new-$version/.sha256"
-# An existing .replaced is the last build that is known to start.
-if [ "$(readlink current)" = "$version" ] && [ -e "$version" ] && [ ! -e .replaced ]; then
+# Keeps the last build that is known to work, unless an interrupted run has done so.
+if [ "$(cat .fallback 2>/dev/null)" = "$version" ] && [ -e "$version" ] && [ ! -e .replaced ]; then
     mv "$version" .replaced
 fi
 [ ! -e "$version" ] || mv "$version" ".old-$version"

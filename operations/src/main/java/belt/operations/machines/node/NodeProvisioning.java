@@ -67,6 +67,7 @@ public final class NodeProvisioning {
     private Optional<SystemRelease> system = Optional.empty();
     private Map<String, SystemRelease> systems = Map.of();
     private Function<String, EngineOptions> engineOptions = _ -> EngineOptions.NONE;
+    private NodeProvisioner.BuildTrial trial = NodeProvisioner.BuildTrial.NONE;
     private StageLog log = StageLog.none();
     private Optional<SiteCarriers> carriers = Optional.empty();
 
@@ -188,6 +189,13 @@ public final class NodeProvisioning {
         return changed;
     }
 
+    /// Rolls back a new build of beltd that fails this trial.
+    public NodeProvisioning withTrial(NodeProvisioner.BuildTrial wanted) {
+        NodeProvisioning changed = copy();
+        changed.trial = wanted;
+        return changed;
+    }
+
     private NodeProvisioning copy() {
         var copy =
                 new NodeProvisioning(
@@ -210,6 +218,7 @@ public final class NodeProvisioning {
         copy.systems = systems;
         copy.engineOptions = engineOptions;
         copy.log = log;
+        copy.trial = trial;
         copy.carriers = carriers;
         return copy;
     }
@@ -274,7 +283,8 @@ public final class NodeProvisioning {
                                                     freshCertificates)),
                             !booted.test(machine),
                             !Nodes.isExternal(machine),
-                            !keepHostKeys));
+                            !keepHostKeys,
+                            trial));
         }
 
         var byName = new HashMap<String, Machine>();
