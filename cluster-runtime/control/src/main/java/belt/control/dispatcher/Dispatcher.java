@@ -387,6 +387,9 @@ public final class Dispatcher implements AutoCloseable {
                     before == null
                             || before.spec().role() != after.spec().role()
                             || before.role() != after.role();
+            if (session != null && after.spec().operations().restart() == null) {
+                liveness.restarted(after.id());
+            }
             if (session != null && wishChanged) {
                 session.link.send(new RoleMessage.RoleChange(after.spec().role()));
             }

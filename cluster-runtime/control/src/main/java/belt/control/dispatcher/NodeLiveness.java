@@ -14,6 +14,7 @@ import belt.store.SoftChange;
 import belt.store.Store;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -43,6 +44,9 @@ final class NodeLiveness {
 
     /// If at most this many nodes are overdue while the majority is heard, the leader's load does not explain their silence.
     private static final int FEW = 2;
+
+    /// The most that the leader's load adds to the grace period of those few nodes.
+    private static final Duration LOAD_MARGIN = Duration.ofSeconds(10);
 
     /// Each overdue node beyond this number extends the grace period: congestion is then more likely than failure, and replacing their
     /// tasks would add to it.
@@ -216,6 +220,11 @@ final class NodeLiveness {
         }
     }
 
+    /// Ends the restart grace of a node that has a session when its announcement is withdrawn.
+    void restarted(NodeId id) {
+        restarts.forget(id);
+    }
+
     void forget(NodeId id) {
         lastSeen.remove(id);
         restarts.forget(id);
@@ -278,7 +287,7 @@ final class NodeLiveness {
                                     inherited.contains(node.id())
                                             ? nowNanos - leaderSince
                                             : silence(node.id(), nowNanos))
-                            .withNanos(0));
+                            .truncatedTo(ChronoUnit.SECONDS));
             down(node.id(), why, nowNanos);
         }
         expireShutdowns(nowNanos);
@@ -307,7 +316,10 @@ final class NodeLiveness {
 
         long plain = period * settings.graceBeats();
         boolean isolated = crowdTime == 0 && overdue <= FEW && 2 * overdue < monitored.size();
-        long limit = isolated ? plain + 2 * period : plain * OVERLOAD_FACTOR;
+        long limit =
+                Math.min(
+                        plain * OVERLOAD_FACTOR,
+                        isolated ? plain + LOAD_MARGIN.toNanos() : Long.MAX_VALUE);
         long grace = nowNanos - overloadedUntil < 0 ? limit : plain;
         long congestion = Math.max(0, overdue - MANY) * PER_OVERDUE_NODE.toNanos();
         // thousands of handshakes take longer than the grace period: the others may be in the queue
@@ -320,7 +332,7 @@ final class NodeLiveness {
                     silence(node.id(), nowNanos)
                             > allowed(node, grace, limit, nowNanos) + congestion;
             if ((expired && !(arriving && awaited.contains(node.id())))
-                    || isLostManager(node, plain + period, nowNanos)) {
+                    || isLostManager(node, plain + LOAD_MARGIN.toNanos() / 2, nowNanos)) {
                 silent.add(node);
             }
         }
