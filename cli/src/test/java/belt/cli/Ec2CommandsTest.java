@@ -89,7 +89,7 @@ class Ec2CommandsTest {
                 .doesNotContain("amazonec2");
         assertThat(folder.resolve(".belt/demo/known_hosts"))
                 .content()
-                .containsPattern("^\\S+ ssh-ed25519 \\S+\n\\S+ ssh-ed25519 \\S+\n$");
+                .containsPattern("^(\\S+ ssh-ed25519 \\S+ belt-first-boot\n){2}$");
         assertThat(ec2.rules("us-east-1", "belt-demo"))
                 .contains("tcp 22 from 127.0.0.1/32")
                 .noneMatch(rule -> rule.contains("2377") || rule.contains("0.0.0.0/0"));

@@ -3,6 +3,7 @@ package belt.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import belt.cli.command.Exit;
+import belt.cli.hosts.Guests;
 import belt.model.Availability;
 import belt.pki.Pem;
 import java.io.IOException;
@@ -41,6 +42,10 @@ class TicketedUpTest {
         assertThat(cluster.belt(Exit.PARTLY_FAILED, "up --timeout 8s").err)
                 .contains("skipped 1 of 4 nodes", "dead1: has not joined");
 
+        assertThat(cluster.folder().resolve(".belt/demo/known_hosts"))
+                .content()
+                .contains(Guests.hostKey("w1"), Guests.hostKey("w2"))
+                .containsOnlyOnce("belt-first-boot");
         assertThat(cluster.labels("w1")).containsEntry("tier", "web");
         assertThat(cluster.node("w2").availability()).isEqualTo(Availability.DRAIN);
         assertThat(requests)
@@ -94,7 +99,7 @@ class TicketedUpTest {
                         .toList());
 
         cluster.belt("up");
-        assertThat(knownHosts).content().contains(address + " ssh-ed25519 ");
+        assertThat(knownHosts).content().contains(address + " " + Guests.hostKey("w1"));
         assertThat(cluster.hosts().guests().boots()).containsExactly("w1");
     }
 

@@ -1,9 +1,13 @@
 package belt.cli.hosts;
 
+import belt.core.Sha256;
+import belt.daemon.join.JoinHostKey;
 import belt.daemon.join.JoinOrder;
 import belt.daemon.testkit.TestCluster;
 import belt.daemon.testkit.TestNode;
+import belt.provision.ssh.key.SshKeyPair;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -60,11 +64,19 @@ public final class Guests {
                     order,
                     "{format: 1, managers: ['%s'], ticket: '%s'}"
                             .formatted(cluster.leader().joinAddress(), ticket));
+            Files.writeString(JoinHostKey.file(node.config().stateDir()), hostKey(name));
             node.start();
         }
     }
 
     synchronized void destroy(String name) {
         Optional.ofNullable(running.remove(name)).ifPresent(TestNode::powerOff);
+    }
+
+    /// The public SSH host key that a machine reports.
+    public static String hostKey(String name) {
+        return SshKeyPair.ofSeed(Sha256.digest(name.getBytes(StandardCharsets.UTF_8)), "")
+                .publicLine()
+                .strip();
     }
 }

@@ -1,5 +1,6 @@
 package belt.cli.hosts;
 
+import belt.core.shell.HostKeyScripts;
 import belt.provision.ssh.OwnHostKey;
 import belt.provision.system.NodePaths;
 import java.util.HashMap;
@@ -127,7 +128,7 @@ public final class Host {
 
     /// Marks its host key as one from user data.
     public void useFirstBootKey() {
-        write(OwnHostKey.FILE, new File("644", Optional.of("key " + OwnHostKey.FIRST_BOOT)));
+        write(OwnHostKey.FILE, new File("644", Optional.of("key " + HostKeyScripts.FIRST_BOOT)));
     }
 
     /// How often it was switched on again.

@@ -90,7 +90,8 @@ final class NodeDecoder {
                 json.text("BeltPublicAddr"),
                 (int) json.number("BeltMTU"),
                 false,
-                "");
+                "",
+                json.text("BeltSSHHostKey"));
     }
 
     private static EngineDescription engine(JsonObject json) {

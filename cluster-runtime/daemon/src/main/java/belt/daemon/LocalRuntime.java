@@ -28,6 +28,7 @@ import belt.daemon.config.BuildVersion;
 import belt.daemon.config.DaemonConfig;
 import belt.daemon.config.OwnAddresses;
 import belt.daemon.config.PublicIpv6;
+import belt.daemon.join.JoinHostKey;
 import belt.daemon.membership.ClusterNode;
 import belt.engine.DockerEngine;
 import belt.http.swarm.adoption.AdoptionApi;
@@ -337,7 +338,8 @@ final class LocalRuntime implements NodeHost {
                 .withDataPath(addresses.ownDataPath())
                 .withTunnelKey(tunnelKey())
                 .withLink(addresses.location(), link().mtu())
-                .withPublicIpv6(link().publicIpv6());
+                .withPublicIpv6(link().publicIpv6())
+                .withSshHostKey(JoinHostKey.reported(addresses.config().stateDir()));
     }
 
     @Override

@@ -21,6 +21,7 @@ import java.util.List;
 /// @param mtu of the interface that has its data path; 0 if unknown
 /// @param shuttingDown whether its machine has announced a shutdown or reboot; the leader clears it if the node stays down
 /// @param publicIpv6 the IPv6 address at which visitors reach it; empty if it has none
+/// @param sshHostKey the public SSH host key that replaced the one from its user data when it joined; otherwise empty
 public record NodeDescription(
         String hostname,
         Platform platform,
@@ -36,7 +37,8 @@ public record NodeDescription(
         String publicAddress,
         int mtu,
         boolean shuttingDown,
-        String publicIpv6) {
+        String publicIpv6,
+        String sshHostKey) {
     /// The node supports secrets and configs: it stores them as a manager, and passes them to tasks as a worker.
     public static final String FILES = "files";
 
@@ -140,6 +142,7 @@ public record NodeDescription(
                 "",
                 0,
                 false,
+                "",
                 "");
     }
 
@@ -182,7 +185,8 @@ public record NodeDescription(
                 publicAddress,
                 mtu,
                 shuttingDown,
-                publicIpv6);
+                publicIpv6,
+                sshHostKey);
     }
 
     public NodeDescription withTunnelKey(String other) {
@@ -201,7 +205,8 @@ public record NodeDescription(
                 publicAddress,
                 mtu,
                 shuttingDown,
-                publicIpv6);
+                publicIpv6,
+                sshHostKey);
     }
 
     public NodeDescription withLink(Location location, int linkMtu) {
@@ -220,7 +225,8 @@ public record NodeDescription(
                 location.publicAddress(),
                 linkMtu,
                 shuttingDown,
-                publicIpv6);
+                publicIpv6,
+                sshHostKey);
     }
 
     public NodeDescription withShuttingDown(boolean other) {
@@ -239,7 +245,8 @@ public record NodeDescription(
                 publicAddress,
                 mtu,
                 other,
-                publicIpv6);
+                publicIpv6,
+                sshHostKey);
     }
 
     public NodeDescription withPublicIpv6(String other) {
@@ -258,6 +265,27 @@ public record NodeDescription(
                 publicAddress,
                 mtu,
                 shuttingDown,
+                other,
+                sshHostKey);
+    }
+
+    public NodeDescription withSshHostKey(String other) {
+        return new NodeDescription(
+                hostname,
+                platform,
+                resources,
+                engine,
+                tls,
+                beltVersion,
+                features,
+                routes,
+                dataPath,
+                tunnelKey,
+                site,
+                publicAddress,
+                mtu,
+                shuttingDown,
+                publicIpv6,
                 other);
     }
 
@@ -297,7 +325,8 @@ public record NodeDescription(
                 publicAddress,
                 mtu,
                 shuttingDown,
-                publicIpv6);
+                publicIpv6,
+                sshHostKey);
     }
 
     /// Whether its beltd supports a replacement of the cluster's CA.

@@ -76,9 +76,11 @@ class ControllerServiceIT extends SharedCluster {
         assertThat(bed.ocean().paid()).containsExactly("manager1", "pool1");
         sh.await("belt ls -o name | xargs", "manager1 pool1");
         assertThat(sh.ok("belt ssh pool1 -- hostname")).isEqualTo("pool1");
-        sh.ok("belt cluster rotate-keys -y ssh operator-ca");
+
         assertThat(sh.ok("belt ssh pool1 -- cat /etc/ssh/ssh_host_ed25519_key.pub"))
                 .doesNotContain("belt-first-boot");
+        sh.ok("belt cluster rotate-keys -y ssh operator-ca");
+        sh.ok("belt ssh pool1 -- true");
 
         sh.ok("belt service update -d --force belt-autoscale; belt service rm web");
         Operator.becomes("the droplets", bed.ocean()::paid, List.of("manager1"));

@@ -1,6 +1,7 @@
 package belt.farm;
 
 import belt.core.json.Json;
+import belt.daemon.join.JoinHostKey;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -45,6 +46,13 @@ record FirstBoot(Script userData) {
                                 Script.words(userData.variable("managers")),
                                 "ticket",
                                 userData.find("(SWMTKN-[-\\w]+)"))));
+        if (userData.has("own-host-key: true")) {
+            // A real beltd runs ssh-keygen, and activates the key only after its admission.
+            machine.hostKey = FarmSshd.generateKey();
+            String line = FarmSshd.publicLine(machine.hostKey);
+            disk.write(SimulatedMachine.HOST_KEY, line);
+            disk.write(JoinHostKey.file(Path.of("/var/lib/belt")).toString(), line);
+        }
         machine.startBeltd();
     }
 

@@ -7,6 +7,7 @@ import belt.agent.volume.LocalVolumes;
 import belt.api.NetworkMessage;
 import belt.daemon.TlsFacts;
 import belt.daemon.config.OwnAddresses;
+import belt.daemon.join.JoinHostKey;
 import belt.daemon.membership.NodeRuntime;
 import belt.model.EngineDescription;
 import belt.model.NodeDescription;
@@ -44,7 +45,8 @@ record SimulatedRuntime(OwnAddresses addresses, String version, TlsFacts tls)
                         tls.get(),
                         version,
                         NodeDescriber.ON_NETWORKS)
-                .withLink(addresses.location(), MTU);
+                .withLink(addresses.location(), MTU)
+                .withSshHostKey(JoinHostKey.reported(addresses.config().stateDir()));
     }
 
     @Override

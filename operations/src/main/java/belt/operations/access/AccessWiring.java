@@ -25,6 +25,7 @@ import belt.operations.access.ssh.ApiRoutes;
 import belt.operations.access.ssh.ClusterSsh;
 import belt.operations.access.ssh.HostKeyPolicy;
 import belt.operations.access.ssh.KeyDelivery;
+import belt.operations.access.ssh.ReportedHostKeys;
 import belt.operations.access.ssh.SshCredentials;
 import belt.operations.workspace.WorkspaceWiring;
 import belt.operations.workspace.cluster.ClusterContext;
@@ -37,6 +38,8 @@ import belt.operations.workspace.state.PipelineCredential;
 import belt.provision.ssh.Patience;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
 
 /// Builds the classes of the `access` subject for a command.
 public final class AccessWiring {
@@ -80,7 +83,16 @@ public final class AccessWiring {
                         () -> new AccessWiring(context, cluster).newApis(needsEach));
     }
 
+    /// Their SSH tunnels do not look up host keys, because the lookup itself uses these APIs.
+    private Apis finderApis() {
+        return newApis(false, routes(() -> ssh(context.limits().timeout(), Map::of)));
+    }
+
     private Apis newApis(boolean needsEach) {
+        return newApis(needsEach, routes());
+    }
+
+    private Apis newApis(boolean needsEach, ApiRoutes routes) {
         var clients =
                 new ApiClients(
                         new OperatorCertificate(
@@ -94,7 +106,7 @@ public final class AccessWiring {
                                         ? ManagerFinder.knownManagers(context.cluster())
                                         : List.of(),
                                 context.environment().clock()),
-                        routes(),
+                        routes,
                         workspace.stoppedMachines(),
                         new ApiWaits(
                                 context.limits().timeout(), context.out(), context.interrupts()),
@@ -145,12 +157,12 @@ public final class AccessWiring {
 
     /// The caller closes them.
     public ApiRoutes routes() {
+        return routes(this::ssh);
+    }
+
+    private ApiRoutes routes(Supplier<ClusterSsh> ssh) {
         return new ApiRoutes(
-                context.cluster(),
-                this::ssh,
-                context.environment(),
-                context.out(),
-                context.interrupts());
+                context.cluster(), ssh, context.environment(), context.out(), context.interrupts());
     }
 
     public ClusterSsh ssh() {
@@ -164,6 +176,10 @@ public final class AccessWiring {
     }
 
     private ClusterSsh ssh(Duration timeout) {
+        return ssh(timeout, () -> managerFinder().nodes());
+    }
+
+    private ClusterSsh ssh(Duration timeout, ReportedHostKeys.Source nodes) {
         ClusterState cluster = context.cluster();
         return new ClusterSsh(
                 cluster,
@@ -180,6 +196,7 @@ public final class AccessWiring {
                         context.out(),
                         context.limits().parallel(),
                         context.strictHostKeys()),
+                new ReportedHostKeys(nodes, cluster.access().writes()),
                 new Patience(timeout, context.out()::say, context.interrupts()),
                 workspace::stoppedMachines);
     }
@@ -256,7 +273,7 @@ public final class AccessWiring {
                         () ->
                                 new ManagerFinder(
                                         cluster,
-                                        new AccessWiring(background(), cluster).newApis(false),
+                                        new AccessWiring(background(), cluster).finderApis(),
                                         workspace.lentKeys()));
     }
 

@@ -18,6 +18,7 @@ import belt.operations.membership.member.Evacuation;
 import belt.operations.membership.tracking.OperationRecords;
 import belt.operations.up.clusterfile.ClusterFile;
 import belt.operations.workspace.cluster.HelloSource;
+import belt.operations.workspace.cluster.MachineHostKeys;
 import belt.operations.workspace.cluster.MachineLabels;
 import belt.operations.workspace.cluster.MachineListing;
 import belt.operations.workspace.state.ClusterState;
@@ -75,6 +76,7 @@ public record StateReader(
         if (save && manager.isPresent()) {
             recordMissingIds(survey.nodes(), answering);
             endJoinedOrders(survey.nodes(), machines);
+            new MachineHostKeys(cluster).pinReported(machines, survey.nodes()::findOfMachine);
         }
         return new CurrentState(
                 machines.stream().collect(Collectors.toMap(Machine::name, machine -> machine)),

@@ -201,12 +201,22 @@ record TicketOrders(
                                                                 order.find(each.name())
                                                                         .isPresent())))
                         .toList();
+        for (Creation creation : open) {
+            pinHostKeys(cluster, creation, machines);
+        }
         progress.expect(machines.size());
         var outcomes = new HashMap<String, Outcome<Machine>>();
         join.run(machines, StageLog.none(), skipped::maySkip)
                 .forEach(each -> outcomes.put(each.node(), each));
         if (machines.stream().anyMatch(each -> each.state() != MachineState.ACTIVE)) {
             machines = listing.refreshed(true);
+            for (Creation creation : open) {
+                pinHostKeys(cluster, creation, machines);
+            }
+            new MachineHostKeys(cluster)
+                    .pinReported(
+                            machines,
+                            apis.machineNodes(apis.recentManager().nodes().list())::findOfMachine);
         }
         Set<String> active =
                 machines.stream()
@@ -214,7 +224,6 @@ record TicketOrders(
                         .map(Machine::name)
                         .collect(Collectors.toSet());
         for (Creation creation : open) {
-            pinHostKeys(cluster, creation, machines);
             if (creation.unanswered().isEmpty()) {
                 creation.end("done");
             }

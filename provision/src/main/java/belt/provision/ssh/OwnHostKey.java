@@ -2,6 +2,7 @@ package belt.provision.ssh;
 
 import belt.core.BeltException;
 import belt.core.Deadline;
+import belt.core.shell.HostKeyScripts;
 import belt.core.shell.ShellScript;
 import belt.provision.ssh.connect.SshProblem;
 import belt.provision.ssh.connect.SshTarget;
@@ -16,8 +17,6 @@ import java.util.Optional;
 /// The new key is pinned beside the old one before the machine shows it, and the old one is removed afterwards. So this
 /// may be interrupted at any point and repeated.
 public final class OwnHostKey {
-    /// The comment of keys from user data.
-    public static final String FIRST_BOOT = "belt-first-boot";
 
     /// The path of a machine's public key.
     public static final String FILE = "/etc/ssh/ssh_host_ed25519_key.pub";
@@ -25,20 +24,13 @@ public final class OwnHostKey {
     private static final Duration RELOAD = Duration.ofSeconds(10);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
-    private static final String MAKE =
-            ShellScript.load(OwnHostKey.class, "create-host-key.sh").text();
-
-    /// Open connections continue; the daemon reloads its keys.
-    private static final String SHOW =
-            ShellScript.load(OwnHostKey.class, "activate-host-key.sh").text();
-
     private OwnHostKey() {}
 
     /// Whether a machine still has the first boot's key.
     ///
     /// @param publicKey the content of {@link #FILE} there; empty if it does not exist
     public static boolean isDue(Optional<String> publicKey) {
-        return publicKey.filter(line -> line.strip().endsWith(" " + FIRST_BOOT)).isPresent();
+        return publicKey.filter(HostKeyScripts::isFirstBoot).isPresent();
     }
 
     /// Creates the key, and waits until the machine shows it.
@@ -68,10 +60,10 @@ public final class OwnHostKey {
     public static SshPublicKey install(SshSession session, SshClient client)
             throws InterruptedException {
         SshPublicKey own =
-                SshPublicKey.parse(run(session, MAKE))
+                SshPublicKey.parse(run(session, HostKeyScripts.create()))
                         .orElseThrow(() -> failure("ssh-keygen created no key"));
         client.knownHosts().pin(session.target(), own);
-        run(session, SHOW);
+        run(session, HostKeyScripts.activate());
         return own;
     }
 

@@ -17,7 +17,8 @@ import java.util.Optional;
 ///
 /// @param managers the managers to contact, host:port
 /// @param ticket the join ticket
-public record JoinOrder(List<String> managers, Secret ticket) {
+/// @param ownHostKey whether to replace the first-boot SSH host key; older managers cannot store the new one
+public record JoinOrder(List<String> managers, Secret ticket, boolean ownHostKey) {
     public JoinOrder {
         managers = List.copyOf(managers);
     }
@@ -41,7 +42,8 @@ public record JoinOrder(List<String> managers, Secret ticket) {
                 return Optional.of(
                         new JoinOrder(
                                 managers.stream().map(String::valueOf).toList(),
-                                Secret.of(ticket)));
+                                Secret.of(ticket),
+                                String.valueOf(map.get("own-host-key")).equals("true")));
             }
             throw new BeltException.InvalidInput(
                     DaemonProblem.CONFIG, file + " is missing the managers or the ticket");

@@ -3,6 +3,7 @@ package belt.daemon.membership;
 import belt.core.Backoff;
 import belt.core.BeltException;
 import belt.daemon.config.DaemonConfig;
+import belt.daemon.join.JoinHostKey;
 import belt.daemon.join.JoinOrder;
 import belt.daemon.join.Joining;
 import belt.model.Availability;
@@ -37,11 +38,9 @@ public final class TicketedJoin implements AutoCloseable {
         this.order = order;
     }
 
-    /// Starts in the background if there is an order and this node is in no cluster.
+    /// Starts in the background if there is an order.
     public static TicketedJoin start(DaemonConfig config, ClusterNode node, NodeRuntime runtime) {
-        if (node.identity().find().isPresent()) {
-            JoinOrder.remove(config); // left by a start that ended between these steps
-        }
+
         var join = new TicketedJoin(config, node, runtime, JoinOrder.find(config));
         if (join.order.isPresent()) {
             Thread.ofVirtual().name("ticketed-join").start(() -> join.run(join.order.get()));
@@ -51,14 +50,23 @@ public final class TicketedJoin implements AutoCloseable {
 
     private void run(JoinOrder wanted) {
         var backoff = new Backoff(FIRST, MAX_INTERVAL);
-        LOG.info("joining the cluster of {} with a ticket", String.join(", ", wanted.managers()));
         try {
+            if (node.identity().find().isPresent()) {
+                finish(wanted); // beltd stopped right after its admission
+                return;
+            }
+            LOG.info(
+                    "joining the cluster of {} with a ticket",
+                    String.join(", ", wanted.managers()));
+            if (wanted.ownHostKey()) {
+                new JoinHostKey(config.stateDir()).prepare();
+            }
             while (Files.exists(JoinOrder.file(config))) {
                 Duration pause;
                 try {
                     var waiting = node.entry().joinByTicket(wanted.managers(), spec(wanted));
                     if (waiting.isEmpty()) {
-                        JoinOrder.remove(config);
+                        finish(wanted);
                         LOG.info("node joined the cluster");
                         return;
                     }
@@ -69,7 +77,7 @@ public final class TicketedJoin implements AutoCloseable {
                     return;
                 } catch (BeltException e) {
                     if (node.identity().find().isPresent()) {
-                        JoinOrder.remove(config); // admitted; the rest continues by itself
+                        finish(wanted); // admitted; the rest continues by itself
                         return;
                     }
                     LOG.info("join request is pending: {}", e.getMessage());
@@ -83,6 +91,13 @@ public final class TicketedJoin implements AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
+    }
+
+    private void finish(JoinOrder wanted) throws InterruptedException {
+        if (wanted.ownHostKey()) {
+            new JoinHostKey(config.stateDir()).activate();
+        }
+        JoinOrder.remove(config);
     }
 
     private Joining.Request spec(JoinOrder wanted) {

@@ -12,6 +12,7 @@ import belt.daemon.TlsFacts;
 import belt.daemon.api.DaemonNetworks;
 import belt.daemon.config.BuildVersion;
 import belt.daemon.config.OwnAddresses;
+import belt.daemon.join.JoinHostKey;
 import belt.daemon.membership.ClusterNode;
 import belt.engine.DockerEngine;
 import belt.http.swarm.adoption.AdoptionApi;
@@ -245,7 +246,8 @@ public final class FakeMachine {
                             ownFeatures.contains(NodeDescription.ENCRYPTION) ? tunnelKey : "")
                     .withLink(
                             addresses.location(),
-                            ownFeatures.contains(NodeDescription.SITES) ? MTU : 0);
+                            ownFeatures.contains(NodeDescription.SITES) ? MTU : 0)
+                    .withSshHostKey(JoinHostKey.reported(addresses.config().stateDir()));
         }
 
         @Override

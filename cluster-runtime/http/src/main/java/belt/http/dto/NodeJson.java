@@ -112,6 +112,7 @@ public final class NodeJson {
         // these are not part of Docker's API
         o.flagIfTrue(
                 "BeltTicketSpecs", description.features().contains(NodeDescription.TICKET_SPECS));
+        o.textIfAny("BeltSSHHostKey", description.sshHostKey());
         o.textIfAny("BeltSite", description.site());
         o.textIfAny("BeltPublicAddr", description.publicAddress());
         o.flagIfTrue("BeltImages", description.features().contains(NodeDescription.IMAGES));

@@ -1,6 +1,7 @@
 package belt.operations.access.mirror;
 
 import belt.client.ClusterClient;
+import belt.client.NodeSummary;
 import belt.client.link.Patience;
 import belt.core.BeltException;
 import belt.core.Deadline;
@@ -63,6 +64,16 @@ public final class ManagerFinder implements Connections.Kept {
             answered = true;
         }
         return found;
+    }
+
+    /// The nodes by machine name; empty if no manager responds.
+    public Map<String, NodeSummary> nodes() throws InterruptedException {
+        try {
+            return find().map(manager -> apis.machineNodes(manager.nodes().list()).byName())
+                    .orElse(Map.of());
+        } catch (BeltException _) {
+            return Map.of();
+        }
     }
 
     /// Whether {@link #find} has found one during this command.

@@ -27,6 +27,7 @@ public final class ClusterSsh {
     private final ClusterState cluster;
     private final SshCredentials credentials;
     private final HostKeyPolicy hostKeyPolicy;
+    private final ReportedHostKeys reported;
     private final Patience patience;
     private final Supplier<StoppedMachines> stopped;
     private @Nullable KnownHosts knownHosts;
@@ -35,11 +36,13 @@ public final class ClusterSsh {
             ClusterState cluster,
             SshCredentials credentials,
             HostKeyPolicy hostKeyPolicy,
+            ReportedHostKeys reported,
             Patience patience,
             Supplier<StoppedMachines> stopped) {
         this.cluster = cluster;
         this.credentials = credentials;
         this.hostKeyPolicy = hostKeyPolicy;
+        this.reported = reported;
         this.patience = patience;
         this.stopped = stopped;
     }
@@ -76,7 +79,12 @@ public final class ClusterSsh {
             SudoPasswords sudoPasswords) {
         List<SshIdentity> identities = credentials.identities(machines);
         return new SshClient(
-                new SshClient.Settings(identities, knownHosts(), firstContact, CONNECT, patience),
+                new SshClient.Settings(
+                        identities,
+                        knownHosts(),
+                        reported.extend(firstContact, knownHosts()),
+                        CONNECT,
+                        patience),
                 new RunningLogins(
                         credentials.logins(machines, identities),
                         machines.stream().filter(StoppedMachines::isRecorded).toList(),
@@ -98,7 +106,11 @@ public final class ClusterSsh {
                                 : List.of(SshIdentity.keyFile(cluster.sshKey())));
         return new SshClient(
                 new SshClient.Settings(
-                        List.of(), knownHosts(), FirstContact.never(), CONNECT, patience),
+                        List.of(),
+                        knownHosts(),
+                        reported.extend(FirstContact.never(), knownHosts()),
+                        CONNECT,
+                        patience),
                 logins,
                 credentials.passphrases(),
                 credentials.sudoPasswords());
@@ -106,7 +118,8 @@ public final class ClusterSsh {
 
     /// Makes sure that a machine's host key is pinned, for a program that logs in by itself.
     public void meet(Machine machine) throws InterruptedException {
-        if (knownHosts().keysOf(target(machine)).isEmpty()) {
+        if (knownHosts().keysOf(target(machine)).isEmpty()
+                || knownHosts().hasFirstBootKey(target(machine))) {
             client(List.of(machine)).connect(target(machine)).close();
         }
     }

@@ -2,8 +2,8 @@ package belt.operations.machines.creation;
 
 import belt.core.BeltException;
 import belt.core.Secret;
+import belt.core.shell.HostKeyScripts;
 import belt.provider.Batch;
-import belt.provision.ssh.OwnHostKey;
 import belt.provision.ssh.key.SshKeyPair;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
@@ -67,7 +67,7 @@ public record HostKeyBoot(FirstBoot before, Secret secret, int mostBytes) implem
                     new SecretKeySpec(
                             secret.reveal().getBytes(StandardCharsets.US_ASCII), "HmacSHA256"));
             byte[] seed = mac.doFinal((PURPOSE + call.id()).getBytes(StandardCharsets.US_ASCII));
-            return SshKeyPair.ofSeed(seed, OwnHostKey.FIRST_BOOT);
+            return SshKeyPair.ofSeed(seed, HostKeyScripts.FIRST_BOOT);
         } catch (GeneralSecurityException e) {
             throw new BeltException.Bug("every Java has HMAC with SHA-256", e);
         }

@@ -18,6 +18,7 @@ import belt.operations.machines.creation.StageLog;
 import belt.operations.workspace.cluster.ClusterKeys;
 import belt.operations.workspace.cluster.ClusterProviders;
 import belt.operations.workspace.cluster.ClusterSites;
+import belt.operations.workspace.cluster.MachineHostKeys;
 import belt.operations.workspace.state.ClusterState;
 import belt.provider.Machine;
 import belt.provider.Site;
@@ -242,6 +243,8 @@ public final class JoinFinish implements Finish {
             }
         }
         apis.recordNodes(ids);
+        new MachineHostKeys(cluster)
+                .pinReported(joined, name -> Optional.ofNullable(nodes.get(name)));
         log.reached(joined.stream().map(Machine::name).toList(), Stage.JOINED);
         log.reached(joined.stream().map(Machine::name).filter(isIn).toList(), Stage.READY);
         for (Machine machine : joined) {

@@ -1,16 +1,20 @@
 package belt.operations.workspace.cluster;
 
+import belt.client.NodeSummary;
 import belt.core.BeltException;
+import belt.core.shell.HostKeyScripts;
 import belt.operations.workspace.state.ClusterState;
 import belt.provider.Machine;
 import belt.provision.ssh.connect.SshTarget;
 import belt.provision.ssh.hostkey.KnownHosts;
 import belt.provision.ssh.key.SshPublicKey;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /// Keeps the cluster's `known_hosts` file consistent with its machines.
@@ -24,6 +28,7 @@ public final class MachineHostKeys {
     /// Pins the keys that the provider knows; they replace whatever was at these addresses before.
     public void pin(Collection<Machine> machines) {
         cluster.access().require("pin host keys");
+        var firstBoot = new HashSet<SshTarget>();
         var given = new LinkedHashMap<SshTarget, List<SshPublicKey>>();
         for (Machine machine : machines) {
             List<SshPublicKey> keys =
@@ -33,9 +38,35 @@ public final class MachineHostKeys {
                             .toList();
             if (!keys.isEmpty() && !machine.addresses().isEmpty()) {
                 given.put(target(machine), keys);
+                if (machine.hostKeys().stream().allMatch(HostKeyScripts::isFirstBoot)) {
+                    firstBoot.add(target(machine));
+                }
             }
         }
-        knownHosts().replace(given);
+        knownHosts().replace(given, firstBoot);
+    }
+
+    /// Replaces first-boot keys with those that the machines' nodes report. Other pinned keys never change this way.
+    ///
+    /// @param nodes finds a machine's node by the machine's name
+    public void pinReported(
+            Collection<Machine> machines, Function<String, Optional<NodeSummary>> nodes) {
+        cluster.access().require("pin host keys");
+        KnownHosts known = knownHosts();
+        var own = new LinkedHashMap<SshTarget, SshPublicKey>();
+        for (Machine machine : machines) {
+            nodes.apply(machine.name())
+                    // An older node belongs to a former machine with this name.
+                    .filter(node -> !node.createdAt().isBefore(machine.createdAt()))
+                    .flatMap(node -> SshPublicKey.parse(node.description().sshHostKey()))
+                    .filter(_ ->
+                            !machine.addresses().isEmpty()
+                                    && known.hasFirstBootKey(target(machine)))
+                    .ifPresent(key -> own.put(target(machine), key));
+        }
+        if (!own.isEmpty()) {
+            known.succeed(own);
+        }
     }
 
     /// Moves the pinned keys to the present addresses of machines: a cloud assigns another one with the next start.

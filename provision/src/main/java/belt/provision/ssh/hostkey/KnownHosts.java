@@ -6,6 +6,7 @@ import belt.core.AtomicFile;
 import belt.core.BeltException;
 import belt.core.ShellWords;
 import belt.core.TextFile;
+import belt.core.shell.HostKeyScripts;
 import belt.provision.ssh.connect.SshProblem;
 import belt.provision.ssh.connect.SshTarget;
 import belt.provision.ssh.key.SshPublicKey;
@@ -92,7 +93,40 @@ public final class KnownHosts {
     private SortedMap<Integer, KnownHostsEntry> pins(KnownLines known, SshTarget target) {
         SortedMap<Integer, KnownHostsEntry> pins = entries(known, target);
         pins.values().removeIf(KnownHostsEntry::marked);
+        if (pins.values().stream().anyMatch(pin -> pin.comment().contains(INSTEAD_OF))) {
+            pins.values().removeIf(KnownHosts::isFirstBoot);
+        }
         return pins;
+    }
+
+    private static boolean isFirstBoot(KnownHostsEntry pin) {
+        return pin.comment().equals(HostKeyScripts.FIRST_BOOT);
+    }
+
+    /// Whether the host's only pinned key is the one from its user data.
+    public boolean hasFirstBootKey(SshTarget target) {
+        Collection<KnownHostsEntry> pins = pins(read(), target).values();
+        return !pins.isEmpty() && pins.stream().allMatch(KnownHosts::isFirstBoot);
+    }
+
+    /// Overrides a first-boot key by appending a line, which does not require the cluster's lock.
+    public void supersedeFirstBootKey(SshTarget target, SshPublicKey own) {
+        lock.lock();
+        try {
+            if (hasFirstBootKey(target)) {
+                append(
+                        target.knownHostsName()
+                                + " "
+                                + own
+                                + " "
+                                + INSTEAD_OF
+                                + keysOf(target).getFirst().fingerprint());
+            }
+        } catch (IOException e) {
+            throw unwritable(e);
+        } finally {
+            lock.unlock();
+        }
     }
 
     /// Whether a key is marked `@revoked` for this host.
@@ -161,6 +195,11 @@ public final class KnownHosts {
     /// Makes these the only keys of their hosts. For keys from the provider, which take precedence over any earlier contact.
     /// A provider's key that the machine has replaced since is not restored.
     public void replace(Map<SshTarget, List<SshPublicKey>> keys) {
+        replace(keys, Set.of());
+    }
+
+    /// @param firstBoot the hosts whose keys came from user data
+    public void replace(Map<SshTarget, List<SshPublicKey>> keys, Set<SshTarget> firstBoot) {
         rewrite(known -> {
             var changed =
                     new LinkedHashMap<
@@ -173,7 +212,15 @@ public final class KnownHosts {
                                     keys.getOrDefault(target, List.of())));
             List<String> all = known.without(changed.values());
             changed.forEach((name, target) ->
-                    keys.getOrDefault(target, List.of()).forEach(key -> all.add(name + " " + key)));
+                    keys.getOrDefault(target, List.of())
+                            .forEach(key ->
+                                    all.add(
+                                            name
+                                                    + " "
+                                                    + key
+                                                    + (firstBoot.contains(target)
+                                                            ? " " + HostKeyScripts.FIRST_BOOT
+                                                            : ""))));
             return all;
         });
     }

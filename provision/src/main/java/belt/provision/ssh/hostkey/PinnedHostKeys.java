@@ -50,7 +50,7 @@ public final class PinnedHostKeys implements HostKeyRepository {
             rejection = changed(pinned, shown, " presented a revoked host key ");
             return CHANGED;
         }
-        if (pinned.contains(shown)) {
+        if (pinned.contains(shown) || isSuccessor(shown)) {
             connectProgress.reached(ConnectStage.AUTH);
             return OK;
         }
@@ -69,6 +69,14 @@ public final class PinnedHostKeys implements HostKeyRepository {
         }
         connectProgress.reached(ConnectStage.AUTH);
         return OK;
+    }
+
+    private boolean isSuccessor(SshPublicKey shown) {
+        return knownHosts.hasFirstBootKey(target)
+                ? firstContact.confirmsSuccessor(target, shown)
+                : knownHosts
+                        .keysOf(target)
+                        .contains(shown); // another connection has just pinned it
     }
 
     private boolean accepted(SshPublicKey shown) {
@@ -96,6 +104,9 @@ public final class PinnedHostKeys implements HostKeyRepository {
                 .withDetail(
                         "pinned in "
                                 + knownHosts.file()
+                                + (knownHosts.hasFirstBootKey(target)
+                                        ? "; no manager has confirmed a new key"
+                                        : "")
                                 + "; someone may be intercepting the connection, or the machine was recreated")
                 .withRemedy(
                         "ssh-keygen -R "
