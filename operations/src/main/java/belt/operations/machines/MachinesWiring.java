@@ -47,6 +47,7 @@ import belt.templates.NodeFileRenderer;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 
 /// Builds the classes of the `machines` subject for a command.
@@ -146,12 +147,18 @@ public final class MachinesWiring {
                 workspace.keys(),
                 keptRules(),
                 siteRules(),
+                this::managerNames,
                 context.environment().clock(),
                 context.limits(),
                 context.interrupts(),
                 progress,
                 boots,
                 BundleLayer.source(NodeBundles.of(context.environment())));
+    }
+
+    private Set<String> managerNames() throws InterruptedException {
+        var apis = access.apis();
+        return SiteRules.managers(apis.machineNodes(apis.recentManager().nodes().list()));
     }
 
     public AfterCreation afterCreation(Progress progress) {

@@ -1,6 +1,5 @@
 package belt.operations.up;
 
-import belt.client.ClusterClient;
 import belt.client.PublishedPort;
 import belt.operations.access.api.Apis;
 import belt.operations.applications.deploy.PortRules;
@@ -94,14 +93,6 @@ public record FileRules(
     void applyToSites(RuleChange change, Set<String> managers) throws InterruptedException {
         apply(change);
         siteRules.remember(managers);
-    }
-
-    /// Opens the managers' ports between sites, which workers that join by themselves do not trigger.
-    void admitManagers() throws InterruptedException {
-        if (siteRules.exist()) {
-            ClusterClient manager = apis.manager().client();
-            siteRules.admit(() -> SiteRules.managers(apis.machineNodes(manager.nodes().list())));
-        }
     }
 
     void followSites() throws InterruptedException {

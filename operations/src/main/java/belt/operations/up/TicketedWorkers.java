@@ -160,7 +160,7 @@ public final class TicketedWorkers {
         target.provisioning().flush();
         forOthers(overSsh, rest -> new UpStep.Join(rest, false), target);
         tickets.await(taken);
-        target.firewalls().admitManagers();
+
         if (hello) {
             target.provisioning()
                     .add(

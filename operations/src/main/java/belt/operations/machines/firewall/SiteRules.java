@@ -60,19 +60,28 @@ public final class SiteRules {
         }
     }
 
+    /// Asks the cluster for the names of its managers.
+    @FunctionalInterface
+    public interface ManagerNames {
+        Set<String> read() throws InterruptedException;
+    }
+
     /// The same before a provider makes machines that join by themselves. Those that want to be managers wait for
     /// approval, and are admitted then.
     ///
     /// @param sites where they will be
-    public void admit(MachineProvider provider, List<Site> sites) throws InterruptedException {
+    /// @param managers asked only if there are rules to set; a cluster with one site has not recorded them
+    public void admit(MachineProvider provider, List<Site> sites, ManagerNames managers)
+            throws InterruptedException {
         String name = provider.type().name();
         Layout layout = layout();
         if (layout.places().heeds(name)) {
             sites.forEach(site -> layout.add(name, site.name()));
         }
-        if (layout.sites().size() < 2) {
+        if (layout.sites().size() < 2 || (!kept.hasFirewall(name) && kept.providers().isEmpty())) {
             return;
         }
+        record.saveManagers(managers.read());
         if (kept.hasFirewall(name)) {
             say(kept.set(provider, Purpose.SITES, layout.rules(name, record.managers())));
         }

@@ -94,6 +94,7 @@ public final class CreationOperations {
     private final ClusterKeys keys;
     private final KeptRules keptRules;
     private final SiteRules siteRules;
+    private final SiteRules.ManagerNames managers;
     private final InstantSource clock;
     private final Limits limits;
     private final StopRequest stop;
@@ -109,6 +110,7 @@ public final class CreationOperations {
             ClusterKeys keys,
             KeptRules keptRules,
             SiteRules siteRules,
+            SiteRules.ManagerNames managers,
             InstantSource clock,
             Limits limits,
             StopRequest stop,
@@ -120,6 +122,7 @@ public final class CreationOperations {
         this.keys = keys;
         this.keptRules = keptRules;
         this.siteRules = siteRules;
+        this.managers = managers;
         this.clock = clock;
         this.limits = limits;
         this.stop = stop;
@@ -361,7 +364,7 @@ public final class CreationOperations {
     private void setRules(Creation creation, MachineProvider provider) throws InterruptedException {
         keptRules.complete(provider);
         if (JOIN.equals(creation.beginning().get(Finish.KEY))) {
-            siteRules.admit(provider, provider.sites(creation.request()));
+            siteRules.admit(provider, provider.sites(creation.request()), managers);
         }
     }
 

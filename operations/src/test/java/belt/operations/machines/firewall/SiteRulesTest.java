@@ -125,10 +125,17 @@ class SiteRulesTest {
         world.create(AWS, EAST, "a");
         world.apply(OCEAN, "192.0.2.7/32", Optional.empty());
         try (MachineProvider ocean = world.context.providers().open(OCEAN)) {
-            rules().admit(ocean, List.of(new Site("digitalocean/fra1", List.of(), true)));
+            rules().admit(
+                            ocean,
+                            List.of(new Site("digitalocean/fra1", List.of(), true)),
+                            () -> Set.of("a"));
         }
         assertThat(world.ec2Rules(EAST)).contains("managers: tcp 2377 from 0.0.0.0/0");
         assertThat(world.oceanRules()).anyMatch(rule -> rule.startsWith("udp 51820-51821 "));
+        assertThat(world.oceanRules()).filteredOn(rule -> rule.contains(address("a"))).hasSize(2);
+
+        world.create(OCEAN, "fra1", "c");
+        assertThat(rules().plan(Set.of("a", "c"), Set.of("a"))).isEmpty();
     }
 
     @Test
