@@ -313,7 +313,7 @@ class Ec2CommandsTest {
                 """;
         Files.writeString(folder.resolve("belt.yaml"), file.formatted(""));
         run.belt(0, "up", "--plan");
-        assertThat(ec2.liveInstances("eu-central-1")).as("the quota check buys nothing").isEmpty();
+        assertThat(ec2.calls()).doesNotContainKey("RunInstances");
         run.belt(2, "up", "-y");
         assertThat(run.err)
                 .contains("the price of w[1:5] is unknown", "budget: none", "option prices");

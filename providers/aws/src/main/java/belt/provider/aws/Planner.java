@@ -11,7 +11,6 @@ import belt.provider.Price;
 import belt.provider.ProviderContext;
 import belt.provider.ProviderProblem;
 import belt.provider.aws.api.AwsProblem;
-import belt.provider.aws.api.Ec2Failures;
 import belt.provider.aws.api.Ec2Region;
 import java.nio.charset.StandardCharsets;
 import java.time.temporal.ChronoUnit;
@@ -26,11 +25,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
-import software.amazon.awssdk.services.ec2.model.Instance;
 import software.amazon.awssdk.services.ec2.model.Region;
 
-/// Resolves a request: every word to an id, names to batches. Only reads; at the end a dry run checks whether EC2 would
-/// accept the call.
+/// Resolves a request: every word to an id, names to batches. It only reads.
 final class Planner {
     /// Instances per call. EC2 accepts more, but advises against it.
     static final int BATCH = 100;
@@ -269,12 +266,7 @@ final class Planner {
                         .withRegion(region.name())
                         .withImage(image.id())
                         .withResolved(resolved);
-        if (!places.isEmpty()) {
-            tryDry(
-                    region,
-                    spec,
-                    places.size() > 1 && types.offerings(region, type.name()).zones().isEmpty());
-        }
+
         Optional<Price> price =
                 settings.spot()
                         ? settings.prices().spot(region, type.name())
@@ -285,43 +277,6 @@ final class Planner {
                 price.orElse(null),
                 new CreatePlan.Platform(type.architecture(), image.name()),
                 image.deprecated());
-    }
-
-    /// Checks by a dry run whether EC2 would accept the call: permissions and parameters are checked before anything is
-    /// created. A compatible cloud without dry runs creates a machine, which is removed at once.
-    private void tryDry(Ec2Region region, MachineSpec spec, boolean hasOtherZones)
-            throws InterruptedException {
-        Batch one = Batch.of(List.of("dry-run"), spec, null);
-        try {
-            List<String> made =
-                    region
-                            .call(
-                                    "RunInstances",
-                                    ec2 ->
-                                            ec2.runInstances(
-                                                    Launch.of(context.cluster(), one, settings)
-                                                            .dryRun(true)
-                                                            .build()))
-                            .instances()
-                            .stream()
-                            .map(Instance::instanceId)
-                            .toList();
-            if (!made.isEmpty()) {
-                region.callOnceKnown(
-                        "TerminateInstances",
-                        made.size(),
-                        ec2 -> ec2.terminateInstances(each -> each.instanceIds(made)));
-            }
-        } catch (BeltException.InvalidInput e) {
-            if (!Ec2Failures.isDryRunPassed(e)) {
-                throw e;
-            }
-        } catch (BeltException.Unreachable e) {
-            // The launch tries the other zones.
-            if (e.code() != AwsProblem.NO_CAPACITY || !hasOtherZones) {
-                throw e;
-            }
-        }
     }
 
     /// Region → its names, distributed round-robin.

@@ -1,15 +1,20 @@
 package belt.provider.aws;
 
+import belt.core.BeltException;
 import belt.provider.Batch;
 import belt.provider.CreatePlan;
 import belt.provider.MachineSpec;
 import belt.provider.ProviderContext;
+import belt.provider.aws.api.AwsProblem;
+import belt.provider.aws.api.Ec2Failures;
 import belt.provider.aws.api.Ec2Region;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import software.amazon.awssdk.services.ec2.model.Instance;
 
 /// Creates what a plan's machines need, once per region and VPC: the default VPC if requested, the security groups, the
 /// key. Existing resources are reused, so all of it can be repeated.
@@ -33,6 +38,13 @@ final class Preparation {
     }
 
     CreatePlan run(CreatePlan plan) throws InterruptedException {
+        var checked = new HashSet<String>();
+        for (Batch batch : plan.batches()) {
+            MachineSpec spec = batch.spec();
+            if (!spec.resolved().getOrDefault("vpc", "").isEmpty() && checked.add(spec.region())) {
+                tryDry(regions.of(spec.region()), spec);
+            }
+        }
         var batches = new ArrayList<Batch>();
 
         for (Batch batch : plan.batches()) {
@@ -75,5 +87,41 @@ final class Preparation {
             ids.put(where, found);
         }
         return found;
+    }
+
+    /// Checks by a dry run whether EC2 would accept the call: permissions and parameters are checked before anything is
+    /// created. A compatible cloud without dry runs creates a machine, which is removed at once, so a plan must not do this.
+    private void tryDry(Ec2Region region, MachineSpec spec) throws InterruptedException {
+        Batch one = Batch.of(List.of("dry-run"), spec, null);
+        try {
+            List<String> made =
+                    region
+                            .call(
+                                    "RunInstances",
+                                    ec2 ->
+                                            ec2.runInstances(
+                                                    Launch.of(context.cluster(), one, settings)
+                                                            .dryRun(true)
+                                                            .build()))
+                            .instances()
+                            .stream()
+                            .map(Instance::instanceId)
+                            .toList();
+            if (!made.isEmpty()) {
+                region.callOnceKnown(
+                        "TerminateInstances",
+                        made.size(),
+                        ec2 -> ec2.terminateInstances(each -> each.instanceIds(made)));
+            }
+        } catch (BeltException.InvalidInput e) {
+            if (!Ec2Failures.isDryRunPassed(e)) {
+                throw e;
+            }
+        } catch (BeltException.Unreachable e) {
+            // The launch tries the other zones.
+            if (e.code() != AwsProblem.NO_CAPACITY) {
+                throw e;
+            }
+        }
     }
 }

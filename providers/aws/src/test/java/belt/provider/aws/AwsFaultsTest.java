@@ -138,7 +138,9 @@ class AwsFaultsTest {
     void aCloudWithoutDryRunsKeepsNothingOfThem() throws InterruptedException {
         bed.ec2().faults().ignoreDryRun();
         try (MachineProvider provider = bed.open(Map.of())) {
-            assertThat(provider.plan(request("a")).count()).isEqualTo(1);
+            var plan = provider.plan(request("a"));
+            assertThat(bed.ec2().calls()).doesNotContainKey("RunInstances");
+            provider.prepare(plan);
             assertThat(bed.ec2().liveInstances(HOME)).isEmpty();
         }
     }
@@ -174,7 +176,7 @@ class AwsFaultsTest {
         }
         try (MachineProvider provider = bed.open(Map.of())) {
             bed.ec2().faults().forbid("RunInstances");
-            failsWith("aws.not-allowed", () -> provider.plan(request("a")));
+            failsWith("aws.not-allowed", () -> prepared(provider, "a"));
             assertThat(bed.ec2().liveInstances(HOME)).isEmpty();
         }
     }
