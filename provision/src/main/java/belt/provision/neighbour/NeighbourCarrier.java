@@ -99,7 +99,7 @@ public final class NeighbourCarrier implements BundleCarrier, AutoCloseable {
     public void bring(SshSession session, NodeBundle bundle, String path, LongConsumer progress)
             throws InterruptedException {
         if (machines <= Math.max(1, ownCopies) || size(bundle) * machines < SMALL) {
-            upload(session, bundle, path, progress);
+            BundleCarrier.upload().bring(session, bundle, path, progress);
             return;
         }
         Neighbours neighbours =
@@ -120,7 +120,7 @@ public final class NeighbourCarrier implements BundleCarrier, AutoCloseable {
                     arrived = fetch(session, bundle, path, from.get(), moved);
                     passedOn.addAndGet(arrived ? 1 : 0);
                 } else {
-                    upload(session, bundle, path, moved);
+                    BundleCarrier.upload().bring(session, bundle, path, moved);
                     arrived = true;
                 }
                 // before the transfer ends, so that waiting machines see that a source is coming
@@ -132,19 +132,8 @@ public final class NeighbourCarrier implements BundleCarrier, AutoCloseable {
             }
         }
         if (!arrived) {
-            upload(session, bundle, path, moved);
+            BundleCarrier.upload().bring(session, bundle, path, moved);
             passOn(session, bundle, neighbours);
-        }
-    }
-
-    private void upload(SshSession session, NodeBundle bundle, String path, LongConsumer progress)
-            throws InterruptedException {
-        if (!session.compresses()) {
-            BundleCarrier.upload().bring(session, bundle, path, progress);
-            return;
-        }
-        try (SshSession plain = client.connect(session.target())) {
-            BundleCarrier.upload().bring(plain, bundle, path, progress);
         }
     }
 

@@ -8,7 +8,8 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
 
 /// Further connections to a machine whose sshd allows fewer commands on one than belt runs at a time (`MaxSessions`). To
-/// wait for a turn instead would hang: one command may be a shell that stays, or has to be ended by the next.
+/// wait for a turn instead would hang: one command may be a shell that stays, or has to be ended by the next. They also carry the large
+/// input of a compressed session.
 ///
 /// The lock is held while a command is placed, so that a new connection serves who opened it.
 final class SpareConnections implements AutoCloseable {

@@ -79,7 +79,10 @@ public final class SshClient {
     private final Logins logins;
     private final KeyPassphrases passphrases;
     private final SudoPasswords sudoPasswords;
-    private final boolean compresses;
+
+    /// The uncompressed client from which this one was derived; null if this one does not compress.
+    private final @Nullable SshClient plain;
+
     private final JSch jsch = new JSch();
     private final JumpHosts jumpHosts;
     private final Map<List<SshIdentity>, Identities> read;
@@ -111,7 +114,7 @@ public final class SshClient {
         this.passphrases = passphrases;
         this.sudoPasswords = sudoPasswords;
         this.read = new ConcurrentHashMap<>();
-        this.compresses = false;
+        this.plain = null;
         this.jumpHosts = new JumpHosts(this::connectThroughJumps);
     }
 
@@ -121,14 +124,14 @@ public final class SshClient {
         this.passphrases = plain.passphrases;
         this.sudoPasswords = plain.sudoPasswords;
         this.read = plain.read;
-        this.compresses = true;
+        this.plain = plain;
         this.jumpHosts = plain.jumpHosts;
     }
 
     /// A client that compresses what it sends, if the server allows it. For work that sends scripts to many machines.
-    /// Do not send archives with it: JSch can corrupt incompressible data when the server's window is full.
+    /// Its sessions send large input over a second, uncompressed connection.
     public SshClient compressing() {
-        return new SshClient(this);
+        return plain == null ? new SshClient(this) : this;
     }
 
     private Identities identities(List<SshIdentity> wanted) {
@@ -321,7 +324,12 @@ public final class SshClient {
         try {
             awaitAttempt(target, task, connectProgress);
             return new SshSession(
-                    session, target, jump, sudoPasswords, settings.patience(), () -> again(target));
+                    session,
+                    target,
+                    jump,
+                    sudoPasswords,
+                    settings.patience(),
+                    () -> (plain == null ? this : plain).again(target));
         } catch (ExecutionException | TimeoutException e) {
             session.disconnect();
             worker.interrupt();
@@ -400,7 +408,7 @@ public final class SshClient {
                 session.setProxy(new JumpProxy(jump.session().jsch(), connectProgress));
             }
             SessionSettings.apply(session, offered.isOne());
-            if (compresses) {
+            if (plain != null) {
                 SessionSettings.compress(session);
             }
             return session;

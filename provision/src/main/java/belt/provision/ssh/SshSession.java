@@ -8,6 +8,7 @@ import com.jcraft.jsch.ChannelDirectTCPIP;
 import com.jcraft.jsch.HostKey;
 import com.jcraft.jsch.JSchException;
 import com.jcraft.jsch.Session;
+import java.io.ByteArrayInputStream;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Path;
@@ -27,6 +28,9 @@ public final class SshSession implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(SshSession.class);
     private static final int CHANNELS = 8;
+
+    /// Well below the initial window of common SSH servers.
+    private static final int MIN_WINDOW_BYTES = 16 << 10;
 
     /// The reason for a refused channel, RFC 4254 §5.1.
     private static final int PROHIBITED = 1;
@@ -115,7 +119,8 @@ public final class SshSession implements AutoCloseable {
     RemoteProcess start(RemoteCommand command, @Nullable Sudo sudo) throws InterruptedException {
         Function<Session, Optional<RemoteProcess>> on =
                 connection -> RemoteProcess.start(this, connection, command, sudo);
-        Optional<RemoteProcess> process = on.apply(session);
+        Optional<RemoteProcess> process =
+                canCarry(command.stdin()) ? on.apply(session) : Optional.empty();
         return (process.isPresent() ? process : spares.place(on))
                 .orElseThrow(() ->
                         new BeltException.OperationFailed(
@@ -175,9 +180,16 @@ public final class SshSession implements AutoCloseable {
                 .equals(OptionalInt.of(PROHIBITED));
     }
 
-    /// Whether it was opened by a {@link SshClient#compressing} client.
-    public boolean compresses() {
-        return session.getConfig("compression.c2s").startsWith("zlib");
+    /// When JSch splits a packet at the end of the server's window, a first part that grows by compression overwrites the second.
+    /// Input that could fill the window therefore uses a spare connection, which is never compressed.
+    private boolean canCarry(@Nullable InputStream input) {
+        return input == null
+                || fitsWindow(input)
+                || !session.getConfig("compression.c2s").startsWith("zlib");
+    }
+
+    static boolean fitsWindow(InputStream input) {
+        return input instanceof ByteArrayInputStream bytes && bytes.available() <= MIN_WINDOW_BYTES;
     }
 
     private OptionalInt findRefusal(String host, int port) {

@@ -33,7 +33,7 @@ final class Transfer {
                         .with("mode", "%04o".formatted(upload.mode()))
                         .with("to", upload.path())
                         .text();
-        try (InputStream in = new Content(upload.source().open())) {
+        try (InputStream in = open()) {
             ExecResult result =
                     session.run(
                             RemoteCommand.of(script)
@@ -51,6 +51,16 @@ final class Transfer {
                     node + ": cannot read the content for " + upload.path() + ": " + e,
                     e);
         }
+    }
+
+    /// A small file stays recognizable as one, so that it can use a compressed connection.
+    private InputStream open() throws IOException {
+        InputStream source = upload.source().open();
+        if (!SshSession.fitsWindow(source)) {
+            return new Content(source);
+        }
+        upload.progress().accept(source.available());
+        return source;
     }
 
     private void check(ExecResult result) {
