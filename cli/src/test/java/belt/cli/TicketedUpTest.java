@@ -59,11 +59,28 @@ class TicketedUpTest {
         assertThat(cluster.hosts().guests().boots()).hasSize(3);
 
         cluster.api().nodes().change("w1", spec -> spec.drainedFor("spot interruption"));
+        assertThat(cluster.api().nodes().listSince(cluster.node("w1").version()))
+                .extracting(node -> node.hostname())
+                .containsExactly("w1");
         write("{name: 'w[1:2]', availability: active}");
         cluster.belt("up --accept-risk data-loss");
         assertThat(cluster.node("w1").availability()).isEqualTo(Availability.DRAIN);
         assertThat(cluster.node("w2").availability()).isEqualTo(Availability.ACTIVE);
         assertThat(cluster.hosts().guests().names()).containsExactly("w1", "w2");
+    }
+
+    @Test
+    void ordersWorkersBeforeTheOtherManagersJoin() throws Exception {
+        cluster.close();
+        cluster = HostedCluster.start(2);
+        write("{name: node2, role: manager, provider: hosted}, {name: w1}");
+        var requests = new CopyOnWriteArrayList<String>();
+        cluster.hosts().observe(requests::add);
+
+        cluster.belt("up");
+
+        assertThat(String.join(" ", requests)).containsSubsequence("/tickets/", "/swarm/join");
+        assertThat(cluster.workers()).containsExactly("w1");
     }
 
     @Test

@@ -37,6 +37,11 @@ public final class NodeClient {
                                 + "&exact=1"));
     }
 
+    /// The nodes with this version or a later one; an older manager returns all. Becoming ready does not change a node's version.
+    public List<NodeSummary> listSince(long version) {
+        return NodeDecoder.decodeCompact(api.getList("/nodes?compact=2&since-version=" + version));
+    }
+
     /// @param name id, host name, or id prefix
     public NodeSummary require(String name) {
         return NodeDecoder.decode(api.getObject("/nodes/" + word(name)));

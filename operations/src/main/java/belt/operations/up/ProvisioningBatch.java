@@ -31,7 +31,7 @@ public final class ProvisioningBatch {
     private final NodeProvisioning provisioning;
     private final Progress progress;
     private final String again;
-    private boolean keepsBundle;
+    private List<String> keepers = List.of();
     private final Set<String> pending = new LinkedHashSet<>();
     private final Map<String, SystemRelease> systems = new HashMap<>();
     private final Map<String, EngineOptions> engines = new HashMap<>();
@@ -68,9 +68,9 @@ public final class ProvisioningBatch {
         }
     }
 
-    /// Uploads the bundle once per site, where a machine keeps it for the workers that join at first boot.
-    void keepBundle() {
-        keepsBundle = true;
+    /// Uploads the bundle once per site, and lets the managers keep it for the workers that join at first boot.
+    void keepBundle(List<String> managers) {
+        keepers = managers;
     }
 
     void flush() throws InterruptedException {
@@ -97,7 +97,10 @@ public final class ProvisioningBatch {
             return;
         }
         progress.expect(machines.size());
-        try (var carriers = keepsBundle ? provisioning.openCarriers(machines, List.of()) : null) {
+        try (var carriers =
+                keepers.isEmpty()
+                        ? null
+                        : provisioning.openCarriers(machines, List.of()).keepingOn(keepers)) {
             skipped.accept(
                     (carriers == null ? provisioning : provisioning.through(carriers))
                             .withSystems(systems)

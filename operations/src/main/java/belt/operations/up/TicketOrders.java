@@ -66,8 +66,12 @@ record TicketOrders(
         return creations.open().stream().filter(Creation::leavesStragglers).toList();
     }
 
+    /// Places all orders without waiting for any machine.
+    ///
+    /// @param joiningManagers the names of machines that become managers while the workers boot
     /// @return the steps whose machines cannot use tickets, and were not ordered
-    List<UpStep.MakeMachines> order(ClusterFile file, List<UpStep.MakeMachines> steps)
+    List<UpStep.MakeMachines> order(
+            ClusterFile file, List<UpStep.MakeMachines> steps, List<String> joiningManagers)
             throws InterruptedException {
         if (steps.isEmpty()
                 || !JoinUserData.supportsSpecs(
@@ -77,9 +81,8 @@ record TicketOrders(
         if (steps.size() > 1) {
             userData.expect(steps.stream().map(this::bare).toList());
         }
-        for (NodeBundle bundle : bundles(steps)) {
-            userData.stageOnce(bundle);
-        }
+        stageBundles(steps);
+        userData.expectManagers(cluster.inventory().require(joiningManagers));
         progress.expect(steps.stream().mapToInt(step -> step.names().size()).sum());
         var declined = new ArrayList<UpStep.MakeMachines>();
         for (UpStep.MakeMachines step : steps) {
@@ -107,17 +110,36 @@ record TicketOrders(
                                 + " over SSH: the join script does not fit in their user data");
                 declined.add(step);
             } else {
-                buy(
-                        step,
+                var order =
                         new MachineOrder(
                                 bare.provider(),
                                 bare.request().withSpec(spec),
                                 bare.options(),
                                 bare.command(),
-                                join.details(specs(file, step.names()))));
+                                join.details(specs(file, step.names())));
+                skipFailures(step, () -> creator.create(order, quote));
             }
         }
         return declined;
+    }
+
+    void stageBundles(List<UpStep.MakeMachines> steps) throws InterruptedException {
+        for (NodeBundle bundle : bundles(steps)) {
+            userData.stageOnce(bundle);
+        }
+    }
+
+    /// Waits until the provider has started the machines of the orders that it accepted in full.
+    void awaitActive(List<UpStep.MakeMachines> steps) throws InterruptedException {
+        List<Creation> open = open();
+        for (UpStep.MakeMachines step : steps) {
+            Set<String> names = Set.copyOf(skipped.without(step.names()));
+            for (Creation creation : open) {
+                if (creation.planned() && names.containsAll(creation.names())) {
+                    skipFailures(step, () -> creator.awaitActive(creation));
+                }
+            }
+        }
     }
 
     /// The bundles for the ordered architectures, as far as the providers report them.
@@ -161,11 +183,16 @@ record TicketOrders(
         return specs;
     }
 
-    private void buy(UpStep.MakeMachines step, MachineOrder order) throws InterruptedException {
+    private interface Purchase {
+        List<Outcome<Machine>> run() throws InterruptedException;
+    }
+
+    private void skipFailures(UpStep.MakeMachines step, Purchase purchase)
+            throws InterruptedException {
         var advice = new OrderAdvice(step.group(), again);
         List<Outcome<Machine>> outcomes;
         try {
-            outcomes = creator.create(order, quote);
+            outcomes = purchase.run();
         } catch (BeltException e) {
             advice.explain(e, step.names());
             if (e instanceof BeltException.Bug || e instanceof BeltException.Conflict) {

@@ -6,6 +6,7 @@ import belt.operations.machines.creation.Stage;
 import belt.operations.machines.machine.CreationOperations;
 import belt.operations.up.clusterfile.ClusterFile;
 import belt.operations.workspace.cluster.ClusterProviders;
+import belt.operations.workspace.cluster.ClusterSites;
 import belt.operations.workspace.cluster.HelloSource;
 import belt.operations.workspace.state.ClusterState;
 import belt.provider.Capability;
@@ -18,8 +19,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
-/// Creates the new cloud workers of a plan with join tickets. They are ordered once the managers run, and set themselves up at first boot.
+/// Creates the new cloud workers of a plan with join tickets. They are ordered once a manager runs, and set themselves up at first boot.
 /// The plan has the same steps for every worker; this class takes over those of its own. Not thread-safe.
 public final class TicketedWorkers {
     /// The default image, and those named after a distribution with systemd. The join script sets up no other init system.
@@ -38,6 +40,9 @@ public final class TicketedWorkers {
     private final Set<String> taken = new HashSet<>();
 
     private final List<UpStep.MakeMachines> deferred = new ArrayList<>();
+
+    /// The deferred steps that cannot use tickets; null until the others have been ordered.
+    private @Nullable List<UpStep.MakeMachines> declined;
 
     /// @param hello whether the workers need the image `hello`, which only SSH can deliver
     TicketedWorkers(
@@ -113,7 +118,12 @@ public final class TicketedWorkers {
     /// Executes a step for the other machines, and creates the selected workers when the plan joins its workers.
     void execute(UpStep step, UpTarget target) throws InterruptedException {
         if (!deferred.isEmpty()) {
-            target.provisioning().keepBundle();
+            target.provisioning()
+                    .keepBundle(
+                            file.machines().stream()
+                                    .filter(ClusterFile.Machines::manager)
+                                    .flatMap(group -> group.names().stream())
+                                    .toList());
         }
         switch (step) {
             case UpStep.MakeMachines(var group, var names) ->
@@ -131,6 +141,14 @@ public final class TicketedWorkers {
                     create(target);
                 }
             }
+            case UpStep.Join(var managers, _) when canOrderBefore(managers) -> {
+                TicketOrders tickets = orders.get();
+                boolean ordered = order(tickets, managers).size() < deferred.size();
+                step.execute(target);
+                if (ordered) {
+                    tickets.stageBundles(deferred);
+                }
+            }
             default -> step.execute(target);
         }
     }
@@ -144,14 +162,36 @@ public final class TicketedWorkers {
         }
     }
 
+    /// The join script must be able to name these future managers, and no later join may add a site.
+    private boolean canOrderBefore(List<String> managers) {
+        if (deferred.isEmpty()) {
+            return false;
+        }
+        ClusterSites sites = ClusterSites.of(cluster);
+        return !sites.several()
+                && cluster.inventory().require(managers).stream()
+                        .allMatch(each -> sites.clusterAddress(each).isPresent());
+    }
+
+    /// Only the first call orders anything.
+    ///
+    /// @return the steps that cannot use tickets
+    private List<UpStep.MakeMachines> order(TicketOrders tickets, List<String> joiningManagers)
+            throws InterruptedException {
+        if (declined == null) {
+            // This keeps what an interrupted run has bought.
+            for (Creation creation : tickets.open()) {
+                creations.cancel(creation, creation.names());
+            }
+            declined = tickets.order(file, deferred, joiningManagers);
+        }
+        return declined;
+    }
+
     private void create(UpTarget target) throws InterruptedException {
         TicketOrders tickets = orders.get();
-        for (Creation creation : tickets.open()) {
-            creations.cancel(
-                    creation, creation.names()); // keeps what an interrupted run has bought
-        }
         var overSsh = new ArrayList<String>();
-        for (UpStep.MakeMachines step : tickets.order(file, deferred)) {
+        for (UpStep.MakeMachines step : order(tickets, List.of())) {
             step.names().forEach(taken::remove);
             overSsh.addAll(step.names());
             step.execute(target);
@@ -159,6 +199,7 @@ public final class TicketedWorkers {
         }
         target.provisioning().flush();
         forOthers(overSsh, rest -> new UpStep.Join(rest, false), target);
+        tickets.awaitActive(deferred);
         tickets.await(taken);
 
         if (hello) {

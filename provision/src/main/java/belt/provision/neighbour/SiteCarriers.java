@@ -1,5 +1,6 @@
 package belt.provision.neighbour;
 
+import belt.provision.ssh.RemoteCommand;
 import belt.provision.ssh.SshClient;
 import belt.provision.ssh.SshSession;
 import belt.provision.ssh.connect.SshTarget;
@@ -7,10 +8,13 @@ import belt.provision.step.BundleCarrier;
 import belt.provision.step.BundleUpdates;
 import belt.provision.step.NodeBundle;
 import belt.provision.step.StepRunner;
+import belt.provision.system.NodePaths;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
 import java.util.function.LongConsumer;
 
@@ -21,6 +25,7 @@ public final class SiteCarriers implements BundleCarrier, AutoCloseable {
 
     private final Map<String, String> sites;
     private final Map<String, NeighbourCarrier> bySite = new HashMap<>();
+    private final Set<String> keepers = ConcurrentHashMap.newKeySet();
     private final BundleUpdates updates = new BundleUpdates();
 
     /// @param sites machine name → its site, for all machines that may need a bundle
@@ -64,6 +69,12 @@ public final class SiteCarriers implements BundleCarrier, AutoCloseable {
         counts.forEach((site, count) -> bySite.put(site, factory.apply(site, count)));
     }
 
+    /// Makes these machines keep the archive that they receive, even if no neighbor needs it.
+    public SiteCarriers keepingOn(List<String> machines) {
+        keepers.addAll(machines);
+        return this;
+    }
+
     /// A runner that gets bundles through these carriers, and only the files that a machine lacks.
     public StepRunner runner() {
         return new StepRunner(this, updates);
@@ -78,6 +89,17 @@ public final class SiteCarriers implements BundleCarrier, AutoCloseable {
     public void bring(SshSession session, NodeBundle bundle, String path, LongConsumer progress)
             throws InterruptedException {
         of(session.target().node()).bring(session, bundle, path, progress);
+        if (keepers.contains(session.target().node())) {
+            // A failure only costs another upload.
+            session.run(
+                    RemoteCommand.of(
+                                    List.of(
+                                            "ln",
+                                            "-f",
+                                            path,
+                                            NodePaths.KEPT_ARCHIVE + bundle.sha256()))
+                            .root());
+        }
     }
 
     NeighbourCarrier of(String machine) {

@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
 public final class TicketedJoin implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(TicketedJoin.class);
     private static final Duration FIRST = Duration.ofSeconds(1);
-    private static final Duration MAX_INTERVAL = Duration.ofSeconds(30);
+    private static final Duration MAX_INTERVAL = Duration.ofSeconds(8);
 
     private final DaemonConfig config;
     private final ClusterNode node;

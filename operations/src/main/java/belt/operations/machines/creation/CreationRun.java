@@ -58,9 +58,14 @@ public final class CreationRun {
     /// @throws belt.core.BeltException.StillRunning if some are not active after the timeout; nothing is lost
     /// @throws InterruptedException if the operator interrupts; running calls were finished
     public List<Outcome<Machine>> run() throws InterruptedException {
+        return run(true);
+    }
+
+    /// @param wait false to return as soon as the provider has accepted every machine; a later run waits for them
+    public List<Outcome<Machine>> run(boolean wait) throws InterruptedException {
         try {
             plan();
-            rounds();
+            rounds(wait);
             return outcomes();
         } finally {
             context.ledger().flush();
@@ -76,7 +81,7 @@ public final class CreationRun {
         }
     }
 
-    private void rounds() throws InterruptedException {
+    private void rounds(boolean wait) throws InterruptedException {
         creation.items().stream()
                 .filter(Item::unmade)
                 .forEach(item ->
@@ -95,7 +100,8 @@ public final class CreationRun {
                     continue;
                 }
             }
-            if (listingPoller.awaitActive()) {
+            if ((!wait && creation.items().stream().allMatch(Item::isThere))
+                    || listingPoller.awaitActive()) {
                 return;
             }
         }

@@ -183,8 +183,16 @@ final class ListingPoller {
             }
             waiting.forEach(
                     item -> context.progress().state(item.name(), "waiting for an address"));
-            context.pause(waiting.size() + " machines to become active");
+            context.around()
+                    .waiting()
+                    .pause(pollInterval(), waiting.size() + " machines to become active");
         }
+    }
+
+    /// A large listing takes many calls of the rate limit, and workers with tickets join without waiting for it.
+    private Duration pollInterval() {
+        return CreationContext.POLL.multipliedBy(
+                creation.leavesStragglers() ? Math.min(4, 1 + creation.items().size() / 1000) : 1);
     }
 
     /// Records a listing, and removes duplicate machines.

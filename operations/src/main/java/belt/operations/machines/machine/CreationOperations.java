@@ -180,7 +180,8 @@ public final class CreationOperations {
             var run = new CreationRun(context(provider), begun, firstBoot(begun, provider.type()));
             run.plan(plan);
             setRules(begun, provider);
-            run.run().forEach(outcome -> known.put(outcome.node(), outcome));
+            run.run(!begun.leavesStragglers())
+                    .forEach(outcome -> known.put(outcome.node(), outcome));
             creation = Optional.of(begun);
         }
         return new Made(

@@ -104,6 +104,13 @@ public final class MachineCreator {
         return create(order, shown::allowsResuming, shown::requireCovers);
     }
 
+    /// Waits until the machines of an order with tickets are active, and replaces those that the provider fails to create.
+    public List<Outcome<Machine>> awaitActive(Creation creation) throws InterruptedException {
+        List<Outcome<Machine>> outcomes = creations.resume(creation).outcomes();
+        inventory.remember(outcomes);
+        return outcomes;
+    }
+
     /// An order for machines on which nothing is installed.
     public MachineOrder order(String provider, MachineRequest spec) {
         return new MachineOrder(

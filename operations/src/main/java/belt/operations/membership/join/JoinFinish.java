@@ -9,8 +9,8 @@ import belt.core.StopRequest;
 import belt.model.NodeSpec;
 import belt.operations.Progress;
 import belt.operations.access.api.Apis;
-import belt.operations.access.api.MachineNodes;
 import belt.operations.access.api.ManagerPlace;
+import belt.operations.access.api.NodeArrivals;
 import belt.operations.machines.creation.Finish;
 import belt.operations.machines.creation.FirstBoot;
 import belt.operations.machines.creation.Stage;
@@ -43,9 +43,6 @@ public final class JoinFinish implements Finish {
 
     private static final String ROLE = "join.role";
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
-
-    /// With more missing machines than this, a poll lists all nodes, so large orders poll less often.
-    private static final int MANY = 100;
 
     private final ClusterState cluster;
     private final ClusterProviders providers;
@@ -126,9 +123,10 @@ public final class JoinFinish implements Finish {
         return TicketBook.of(keys, this::manager, role, specs);
     }
 
-    private ClusterClient manager() {
+    /// Synchronized, so that parallel orders share one search.
+    private synchronized ClusterClient manager() {
         try {
-            return apis.manager().client();
+            return apis.recentManager();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new BeltException.Unreachable(
@@ -149,6 +147,7 @@ public final class JoinFinish implements Finish {
         if (machines.isEmpty()) {
             return List.of();
         }
+        var arrivals = new NodeArrivals(cluster);
         var early = new JoinDeadline(machines, timeout);
         var left = new LinkedHashMap<String, Machine>();
         machines.forEach(machine -> left.put(machine.name(), machine));
@@ -158,7 +157,7 @@ public final class JoinFinish implements Finish {
         while (true) {
             stop.check();
             boolean overdue =
-                    look(left, log, outcomes, early)
+                    look(arrivals, left, log, outcomes, early)
                             && early.passed(clock.instant())
                             && left.keySet().stream().allMatch(optional);
             if (left.isEmpty()) {
@@ -185,11 +184,7 @@ public final class JoinFinish implements Finish {
             providers
                     .around(progress)
                     .waiting()
-                    .pause(
-                            left.size() > MANY
-                                    ? POLL_INTERVAL.multipliedBy(1 + machines.size() / 1000)
-                                    : POLL_INTERVAL,
-                            left.size() + " machines to join");
+                    .pause(POLL_INTERVAL, left.size() + " machines to join");
         }
         return outcomes;
     }
@@ -198,6 +193,7 @@ public final class JoinFinish implements Finish {
     ///
     /// @return whether a manager responded
     private boolean look(
+            NodeArrivals arrivals,
             Map<String, Machine> left,
             StageLog log,
             List<Outcome<Machine>> outcomes,
@@ -210,7 +206,7 @@ public final class JoinFinish implements Finish {
             if (managersSeen.isEmpty()) {
                 managersSeen = client.nodes().list(Map.of("role", List.of("manager")));
             }
-            nodes = MachineNodes.lookUp(cluster, client, List.copyOf(left.keySet())).byName();
+            nodes = arrivals.poll(client.nodes(), left.keySet()).byName();
             waiting =
                     role == JoinRole.WORKER
                             ? Map.of()

@@ -17,6 +17,7 @@ import belt.operations.machines.node.NodeBundles;
 import belt.operations.machines.node.NodeProvisioning;
 import belt.operations.machines.node.WireGuardSetup;
 import belt.operations.workspace.cluster.ClusterProviders;
+import belt.operations.workspace.cluster.ClusterSites;
 import belt.operations.workspace.cluster.MachineLabels;
 import belt.operations.workspace.cluster.OutcomeSummary;
 import belt.operations.workspace.state.ClusterState;
@@ -56,6 +57,7 @@ public final class JoinUserData {
     private final Progress progress;
     private boolean staged;
     private boolean tunnels;
+    private List<ManagerPlace> joiningManagers = List.of();
 
     /// @param progress shows what takes time
     public JoinUserData(
@@ -110,9 +112,14 @@ public final class JoinUserData {
             provider.nodeLabels().forEach((key, value) -> labels.add(key + "=" + value));
         }
         prepareSites(survey);
-        List<ManagerPlace> managers = ManagerPlace.of(cluster, nodes);
+        var managers = new ArrayList<>(ManagerPlace.of(cluster, nodes));
+        managers.addAll(joiningManagers);
         List<JoinScript.Manager> inOneSite =
-                manager.system().node().managers().stream().map(JoinScript.Manager::near).toList();
+                Stream.concat(
+                                manager.system().node().managers().stream(),
+                                joiningManagers.stream().map(each -> each.socketFrom(each.site())))
+                        .map(JoinScript.Manager::near)
+                        .toList();
         if (!staged && apis.findOwnNode().isEmpty()) { // else belt up has done it
             shelve(nodes, bundles);
             staged = true;
@@ -153,6 +160,20 @@ public final class JoinUserData {
             }
         }
         prepareSites(survey);
+    }
+
+    /// Adds machines that are about to become managers to those that new machines contact.
+    public void expectManagers(List<Machine> machines) {
+        ClusterSites sites = ClusterSites.of(cluster);
+        joiningManagers =
+                machines.stream()
+                        .map(each ->
+                                new ManagerPlace(
+                                        each.name(),
+                                        sites.network(each).site(),
+                                        sites.clusterAddress(each).orElseThrow(),
+                                        sites.publicAddress(each)))
+                        .toList();
     }
 
     private void prepareSites(SiteSurvey survey) throws InterruptedException {

@@ -56,8 +56,8 @@ public final class MachineHostKeys {
         var own = new LinkedHashMap<SshTarget, SshPublicKey>();
         for (Machine machine : machines) {
             nodes.apply(machine.name())
-                    // An older node belongs to a former machine with this name.
-                    .filter(node -> !node.createdAt().isBefore(machine.createdAt()))
+                    // A node that is down may belong to a former machine with this name.
+                    .filter(NodeSummary::ready)
                     .flatMap(node -> SshPublicKey.parse(node.description().sshHostKey()))
                     .filter(_ ->
                             !machine.addresses().isEmpty()

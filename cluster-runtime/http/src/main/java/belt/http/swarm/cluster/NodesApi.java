@@ -13,6 +13,7 @@ import belt.http.swarm.node.Requests;
 import belt.model.Node;
 import belt.model.NodeId;
 import belt.model.NodeSpec;
+import belt.spec.ApiError;
 import belt.spec.json.EchoMarkers;
 import belt.spec.json.Fields;
 import belt.spec.json.NodeSpecJson;
@@ -52,6 +53,7 @@ public final class NodesApi {
         filters.requireWords("membership", Set.of("accepted", "pending"), "membership");
         // belt's own parameter: as a prefix, node1 matches a third of 3,000 nodes.
         boolean exact = exchange.query().lenientFlag("exact");
+        long since = sinceVersion(exchange.query());
         List<Node> nodes =
                 cluster.store()
                         .read(view ->
@@ -63,6 +65,9 @@ public final class NodesApi {
                                                                 "name",
                                                                 node.description().hostname()
                                                                         ::equals))
+                                        .filter(node ->
+                                                node.meta().version() >= since
+                                                        && matches(node, filters))
                                         .toList());
         Standings standings = standings(cluster);
         Set<NodeJson.Part> omissible = omissible(exchange.query());
@@ -82,6 +87,15 @@ public final class NodesApi {
                                                             && omissible.contains(part)
                                                             && part.isSame(node, nodes.get(i - 1)));
                                 }));
+    }
+
+    /// `since-version` is belt's own parameter, for polling a large cluster.
+    private static long sinceVersion(Query query) {
+        String text = query.text("since-version");
+        if (!text.matches("[0-9]{0,18}")) {
+            throw ApiError.badRequest("invalid since-version: '" + text + "'");
+        }
+        return text.isEmpty() ? 0 : Long.parseLong(text);
     }
 
     /// `compact` is belt's own parameter: most of a node's document is the same as that of the node before it.
