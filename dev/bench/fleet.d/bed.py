@@ -58,7 +58,7 @@ def cloud() -> dict:
 
 
 def farm(path: str = "") -> dict:
-    return json.loads(run("ip", "netns", "exec", "farm", "curl", "-sf", "--retry", "8", "--retry-connrefused", f"http://127.0.0.1/{path}"))
+    return json.loads(run("ip", "netns", "exec", "farm", "curl", "-sf", "--retry", "60", "--retry-delay", "1", "--retry-connrefused", f"http://127.0.0.1/{path}"))
 
 
 def break_workers(dead: list[str], hanging: list[str]) -> None:

@@ -71,6 +71,27 @@ class FirstResponderTest {
     }
 
     @Test
+    void endsDuringAnElectionWithoutAskingAllWorkersOrWaitingForOneThatHangs() throws Exception {
+        var pings = new AtomicInteger();
+        var search =
+                new FirstResponder<Integer>(
+                        machine -> {
+                            pings.incrementAndGet();
+                            return switch (machine.name()) {
+                                case "0", "1", "2" -> 1;
+                                case "15" -> never(machine);
+                                default -> 2;
+                            };
+                        },
+                        rank -> rank);
+        var machines = IntStream.range(0, 3000).mapToObj(i -> machine("" + i)).toList();
+
+        assertThat(search.run(machines, Duration.ZERO)).contains(1);
+        assertThat(pings).hasValueLessThan(50);
+        over.countDown();
+    }
+
+    @Test
     void nobodyWaitsForASilentOne() throws Exception {
         var search =
                 new FirstResponder<Integer>(
