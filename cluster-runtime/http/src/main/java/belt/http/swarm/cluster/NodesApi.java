@@ -65,9 +65,7 @@ public final class NodesApi {
                                                                 "name",
                                                                 node.description().hostname()
                                                                         ::equals))
-                                        .filter(node ->
-                                                node.meta().version() >= since
-                                                        && matches(node, filters))
+                                        .filter(node -> node.meta().version() >= since)
                                         .toList());
         Standings standings = standings(cluster);
         Set<NodeJson.Part> omissible = omissible(exchange.query());
