@@ -155,7 +155,7 @@ class AwsSupplyTest {
     @Test
     void whatThePolicyDoesNotListIsDenied() {
         try (MachineProvider withRole = bed.open(Map.of("iam-instance-profile", "node"))) {
-            assertThatThrownBy(() -> withRole.plan(request("w1")))
+            assertThatThrownBy(() -> withRole.prepare(withRole.plan(request("w1"))))
                     .hasMessageContaining("UnauthorizedOperation");
         }
     }
