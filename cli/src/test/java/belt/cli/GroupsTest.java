@@ -285,7 +285,8 @@ class GroupsTest {
         TestNode node = cluster.hosts().nodes().node(name);
         change.accept(node.machine());
         node.restart();
-        cluster.hosts().nodes().awaitReady();
+        // Its own API is not usable here: the certificate names the address in the inventory.
+        cluster.await(name + " is ready", () -> node.hasSession() && cluster.node(name).ready());
         return node;
     }
 

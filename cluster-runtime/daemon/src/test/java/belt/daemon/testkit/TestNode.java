@@ -211,7 +211,7 @@ public final class TestNode {
                         .isPresent();
     }
 
-    boolean hasSession() {
+    public boolean hasSession() {
         Daemon running = daemon;
         return running != null
                 && running.node().worker().filter(role -> role.agent().connected()).isPresent();
