@@ -172,6 +172,11 @@ public final class Dispatcher implements AutoCloseable {
         return welcomed.stream().anyMatch(link -> link.nodeId().equals(node));
     }
 
+    /// The nodes that would be down by now if they had not been given extra time.
+    public Set<NodeId> suspectedNodes() {
+        return liveness.suspected();
+    }
+
     /// How many nodes have a session.
     public int sessionCount() {
         return sessionCount;

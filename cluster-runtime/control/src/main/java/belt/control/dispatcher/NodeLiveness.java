@@ -24,6 +24,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -91,6 +92,7 @@ final class NodeLiveness {
 
     private UnaryOperator<Duration> stretch = UnaryOperator.identity();
     private Predicate<NodeId> unreachable = _ -> false;
+    private volatile Set<NodeId> suspected = Set.of();
     private long leaderSince;
     private int expectedCrowd;
     private long lastArrival;
@@ -124,6 +126,12 @@ final class NodeLiveness {
     /// The number of nodes that were neither heard nor down at the last check; zero in a small cluster.
     int expectedCrowd() {
         return expectedCrowd;
+    }
+
+    /// The nodes that had missed their heartbeats at the last check, before any extension of the grace period. Empty if they are the
+    /// majority, which points to a problem of this manager. Any thread may call this.
+    Set<NodeId> suspected() {
+        return suspected;
     }
 
     void begin(long nowNanos, Duration period) {
@@ -315,6 +323,12 @@ final class NodeLiveness {
         expectedCrowd = crowdTime > 0 ? overdue : 0;
 
         long plain = period * settings.graceBeats();
+        Set<NodeId> missing =
+                monitored.stream()
+                        .map(Node::id)
+                        .filter(id -> silence(id, nowNanos) > plain)
+                        .collect(Collectors.toUnmodifiableSet());
+        suspected = 2 * missing.size() > monitored.size() ? Set.of() : missing;
         boolean isolated = crowdTime == 0 && overdue <= FEW && 2 * overdue < monitored.size();
         long limit =
                 Math.min(

@@ -34,6 +34,7 @@ final class AddressSelector {
     private record Candidate(
             Node node,
             String address,
+            boolean suspected,
             Instant leavingSince,
             boolean published,
             boolean warm,
@@ -41,7 +42,8 @@ final class AddressSelector {
 
     /// Only the nodes that come first in this order are published. The others are a last resort, so that the set is never empty.
     private static final Comparator<Candidate> FITNESS =
-            Comparator.comparing(Candidate::leavingSince)
+            Comparator.comparing(Candidate::suspected)
+                    .thenComparing(Candidate::leavingSince)
                     .thenComparing(each -> each.node().spec().availability() == Availability.DRAIN)
                     .thenComparing(each -> !each.published() && !each.warm())
                     .thenComparing(each -> !each.runsProxy());
@@ -53,12 +55,14 @@ final class AddressSelector {
     private final Map<NodeId, Instant> readySince = new HashMap<>();
 
     /// @param managers the members of the Raft group, each with whether it is reachable
+    /// @param suspected silent nodes; changing a record is cheap, so it does not wait as long as moving their tasks does
     /// @param leaving when the withdrawal of each node was last requested
     List<DnsStatus.Address> select(
             View view,
             DnsSettings settings,
             DnsStatus status,
             Map<NodeId, Boolean> managers,
+            Set<NodeId> suspected,
             Map<NodeId, Instant> leaving,
             Instant now) {
         readySince
@@ -89,6 +93,7 @@ final class AddressSelector {
                             new Candidate(
                                     node,
                                     address,
+                                    suspected.contains(node.id()),
                                     leaving.getOrDefault(node.id(), Instant.MIN),
                                     published,
                                     !now.isBefore(

@@ -62,6 +62,7 @@ public final class DnsKeeper implements AutoCloseable {
     private final Store store;
     private final ResourceOps resources;
     private final Supplier<Map<NodeId, Boolean>> managers;
+    private final Supplier<Set<NodeId>> suspected;
     private final InstantSource clock;
     private final AddressSelector selector = new AddressSelector();
     private final Thread thread = Thread.ofVirtual().name("dns").unstarted(this::run);
@@ -72,14 +73,17 @@ public final class DnsKeeper implements AutoCloseable {
     private Set<Address> committedSelection = Set.of();
 
     /// @param managers the members of the Raft group, each with whether it is reachable
+    /// @param suspected the nodes that have missed their heartbeats, but are not down yet
     public DnsKeeper(
             Store store,
             Proposer proposer,
             Supplier<Map<NodeId, Boolean>> managers,
+            Supplier<Set<NodeId>> suspected,
             InstantSource clock) {
         this.store = store;
         this.resources = new ResourceOps(store, proposer);
         this.managers = managers;
+        this.suspected = suspected;
         this.clock = clock;
     }
 
@@ -133,6 +137,7 @@ public final class DnsKeeper implements AutoCloseable {
                                 settings,
                                 status,
                                 reachable,
+                                suspected.get(),
                                 withdrawals.leaving(),
                                 clock.instant()));
         DnsStatus intent = store.read(view -> intent(view, settings, selected));

@@ -118,6 +118,21 @@ class NodeLivenessTest {
     }
 
     @Test
+    void aNodeWithExtraTimeIsSuspectedUnlessMostNodesAreSilent() {
+        NodeId other = cluster.join(Specs.node("node2")).id();
+        pass(PERIOD.multipliedBy(2), () -> liveness.seen(other, now));
+        liveness.seen(id, now);
+        assertThat(liveness.suspected()).isEmpty();
+
+        pass(PERIOD.multipliedBy(4), () -> liveness.seen(other, now));
+        assertThat(state()).isEqualTo(NodeState.READY);
+        assertThat(liveness.suspected()).containsExactly(id);
+
+        pass(PERIOD.multipliedBy(4), () -> {});
+        assertThat(liveness.suspected()).isEmpty();
+    }
+
+    @Test
     void anOverloadedLeaderWaitsLongerButNotForEver() {
         checkLate();
         for (int i = 1; i < NodeLiveness.OVERLOAD_FACTOR; i++) {

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -81,6 +82,7 @@ class CloudflareTest extends DnsKeeperContract {
                         dns.cluster.store,
                         _ -> CompletableFuture.failedFuture(new IllegalStateException("no quorum")),
                         Map::of,
+                        Set::of,
                         dns.cluster.clock)) {
             assertThatThrownBy(isolated::pass).hasStackTraceContaining("no quorum");
         }

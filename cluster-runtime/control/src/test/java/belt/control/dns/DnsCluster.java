@@ -18,8 +18,10 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.IntStream;
 
 /// A cluster whose workers 1 to 4 have public addresses, of which two are published.
@@ -28,6 +30,7 @@ final class DnsCluster {
     final SteppedCluster cluster = world.cluster;
     final ResourceOps resources = new ResourceOps(cluster.store, cluster.log);
     final Map<NodeId, Boolean> managers = new HashMap<>();
+    final Set<NodeId> suspected = new HashSet<>();
     private final List<NodeId> nodes = new ArrayList<>();
     private final TestZone zone;
     private DnsKeeper keeper;
@@ -47,7 +50,9 @@ final class DnsCluster {
                                                     .withPublicIpv6("2001:db8::" + i)))
                             .id());
         }
-        keeper = new DnsKeeper(cluster.store, cluster.log, () -> managers, cluster.clock);
+        keeper =
+                new DnsKeeper(
+                        cluster.store, cluster.log, () -> managers, () -> suspected, cluster.clock);
         configure(TestZone.SECRET, 60);
     }
 
@@ -91,7 +96,9 @@ final class DnsCluster {
     }
 
     void changeLeader() {
-        keeper = new DnsKeeper(cluster.store, cluster.log, () -> managers, cluster.clock);
+        keeper =
+                new DnsKeeper(
+                        cluster.store, cluster.log, () -> managers, () -> suspected, cluster.clock);
     }
 
     void pass() {

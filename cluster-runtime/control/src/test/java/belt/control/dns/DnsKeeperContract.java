@@ -88,6 +88,14 @@ abstract class DnsKeeperContract {
     }
 
     @Test
+    void replacesASilentNodeBeforeItIsDown() throws IOException {
+        dns.route(HOST);
+        dns.suspected.add(dns.node(1));
+        dns.pass();
+        assertPublished(HOST, 2, 3);
+    }
+
+    @Test
     void aNewLeaderReplacesItsDeadPredecessorAtOnceAndKeepsOtherSilentNodes() throws IOException {
         dns.route(HOST);
         for (int i = 1; i <= 3; i++) {

@@ -44,6 +44,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
@@ -252,7 +253,8 @@ class OrdersTest {
                 .isInstanceOf(BeltException.InvalidInput.class);
         try (var zone = new BindZone(folder);
                 var keeper =
-                        new DnsKeeper(world.cluster.store, world.cluster.log, Map::of, clock)) {
+                        new DnsKeeper(
+                                world.cluster.store, world.cluster.log, Map::of, Set::of, clock)) {
             dnsServer = "127.0.0.1:" + zone.provider().port();
             startCa("");
             Duration delay = Duration.ofSeconds(30);

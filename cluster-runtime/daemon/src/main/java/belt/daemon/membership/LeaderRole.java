@@ -78,7 +78,9 @@ public final class LeaderRole implements AutoCloseable {
         this.spot = new SpotDrain(store, proposer);
         this.push = new InfluxPush(store, clock);
         this.https = new Https(store, proposer, clock);
-        this.dns = new DnsKeeper(store, proposer, membership::members, clock);
+        this.dns =
+                new DnsKeeper(
+                        store, proposer, membership::members, dispatcher::suspectedNodes, clock);
         this.notifier = new Notifier(store, proposer, HttpWebhookSender.DEFAULT);
         this.health = new HealthMonitor(store, membership::members, notifier, clock);
     }
