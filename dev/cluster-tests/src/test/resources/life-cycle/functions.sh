@@ -8,8 +8,8 @@ write_project() {
     cp -r "$resources"/life-cycle/project/* .
     mkdir site wiki busybox server client
     (cd busybox && bash -e "$scripts/cloud/busybox-layer.sh")
-    (cd server && bash -e "$scripts/sample/postgres-files.sh" server "$(<"$scripts/sample/postgres-entrypoint.sh")")
-    (cd client && bash -e "$scripts/sample/postgres-files.sh" client)
+    (cd server && bash -e "$scripts/cloud/postgres-files.sh" server "$(<"$scripts/cloud/postgres-entrypoint.sh")")
+    (cd client && bash -e "$scripts/cloud/postgres-files.sh" client)
     tar -cf db/root.tar -C busybox bin tmp -C ../server .
     tar -cf web/root.tar -C busybox . -C ../client .
     rm -r busybox server client

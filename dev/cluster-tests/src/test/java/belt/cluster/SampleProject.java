@@ -2,14 +2,12 @@ package belt.cluster;
 
 import belt.cluster.cloud.ContainerImage;
 import belt.cluster.cloud.NetworkBed;
-import belt.core.shell.ShellScript;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Supplier;
 
 /// The Compose project `visits`, which needs the Internet to pull, to build and to run. Its service `db` is PostgreSQL from Docker Hub.
@@ -18,7 +16,6 @@ final class SampleProject {
     /// Follows `http://NODE` in the application's URL.
     static final String PORT_AND_PATH = ":8080/cgi-bin/visit";
 
-    private static final String DATA = "/var/lib/postgresql/data";
     private static final String GREETING = "hello from the Internet\n";
 
     private SampleProject() {}
@@ -30,24 +27,9 @@ final class SampleProject {
 
     /// Publishes the images and files that the project downloads. They contain this host's PostgreSQL, whatever its version.
     static void publish(NetworkBed bed) throws IOException, InterruptedException {
-        String files = ShellScript.load(SampleProject.class, "sample/postgres-files.sh").text();
-        String entrypoint =
-                ShellScript.load(SampleProject.class, "sample/postgres-entrypoint.sh").text();
-        var postgres =
-                new ContainerImage(
-                        List.of(
-                                ContainerImage.busyboxLayer(),
-                                ContainerImage.layer(files, "server", entrypoint)),
-                        Map.of(
-                                "Cmd", List.of("sh", "/entrypoint.sh"),
-                                "User", "postgres",
-                                "Env", List.of("PGDATA=" + DATA),
-                                "Volumes", Map.of(DATA, Map.of()),
-                                "ExposedPorts", Map.of("5432/tcp", Map.of()),
-                                "StopSignal", "SIGINT"));
-        bed.hub().push("library/postgres:15", postgres);
+        bed.hub().push("library/postgres:15", ContainerImage.postgres());
         bed.hub().push("library/busybox:latest", ContainerImage.busybox("busybox"));
-        bed.offerDownload("psql.tar.gz", ContainerImage.layer(files, "client"));
+        bed.offerDownload("psql.tar.gz", ContainerImage.psqlLayer());
         bed.offerDownload("greeting", GREETING.getBytes(StandardCharsets.UTF_8));
     }
 

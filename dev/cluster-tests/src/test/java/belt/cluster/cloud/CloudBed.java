@@ -21,6 +21,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Fakes of EC2, DigitalOcean and Hetzner that boot real hosts, an office, and an operator outside of them all: this process
@@ -71,7 +72,8 @@ public final class CloudBed {
                                 ground,
                                 Wiring.DIGITALOCEAN,
                                 simulated == null ? ocean::guests : simulated::others),
-                        Datacentre.open(ground, Wiring.HETZNER, hetzner::guests));
+                        Datacentre.open(
+                                ground, Wiring.HETZNER, hetzner::guests, hetzner::wasPowerCut));
         environment = new TreeMap<>(network.environment());
         environment.putAll(
                 Map.ofEntries(
@@ -171,6 +173,24 @@ public final class CloudBed {
             server.awaitBoot();
         }
         return server;
+    }
+
+    /// Cuts a running machine off from its private network, or reconnects it. Its public addresses keep working.
+    public void setPartitioned(String id, boolean partitioned) throws InterruptedException {
+        clouds.stream()
+                .flatMap(cloud -> cloud.findNetwork(id).stream())
+                .findFirst()
+                .orElseThrow()
+                .setPartitioned(partitioned);
+    }
+
+    /// The root directory of a machine, including its mounts; empty while it is off.
+    public Optional<Path> findRoot(String id) {
+        return clouds.stream()
+                .flatMap(cloud -> Stream.ofNullable(cloud.hosts().get(id)))
+                .findFirst()
+                .flatMap(host -> host.machine().findInit())
+                .map(init -> Path.of("/proc/" + init + "/root"));
     }
 
     /// Records all that crosses between sites, and between them and the operator.

@@ -17,6 +17,9 @@ public enum Condition {
     /// The laptop's router blocks ports 80 and 443, so web servers and registries are reachable only through an HTTP proxy.
     PROXY,
 
+    /// The Internet has a DNS zone and object storage, and Docker Hub has PostgreSQL; see {@link Hosting}.
+    HOSTING,
+
     /// Droplets whose names start with `sim` are simulated; see {@link SimulatedDroplets}.
     SIMULATED_DROPLETS,
 

@@ -22,8 +22,41 @@ public record ContainerImage(List<byte[]> layers, Map<String, Object> config) {
                 Map.of("Cmd", List.of("sh", "-c", "trap 'exit 0' TERM; httpd -f -h /www & wait")));
     }
 
+    /// BusyBox and this host's PostgreSQL server, whatever its version.
+    public static ContainerImage postgres() throws IOException, InterruptedException {
+        String data = "/var/lib/postgresql/data";
+        return new ContainerImage(
+                List.of(
+                        busyboxLayer(),
+                        layer(
+                                script("postgres-files.sh"),
+                                "server",
+                                script("postgres-entrypoint.sh"))),
+                Map.of(
+                        "Cmd", List.of("sh", "/entrypoint.sh"),
+                        "User", "postgres",
+                        "Env", List.of("PGDATA=" + data),
+                        "Volumes", Map.of(data, Map.of()),
+                        "ExposedPorts", Map.of("5432/tcp", Map.of()),
+                        "StopSignal", "SIGINT"));
+    }
+
+    public ContainerImage withLayer(byte[] layer) {
+        var all = new ArrayList<>(layers);
+        all.add(layer);
+        return new ContainerImage(all, config);
+    }
+
+    public static byte[] psqlLayer() throws IOException, InterruptedException {
+        return layer(script("postgres-files.sh"), "client");
+    }
+
+    private static String script(String name) {
+        return ShellScript.load(ContainerImage.class, name).text();
+    }
+
     public static byte[] busyboxLayer() throws IOException, InterruptedException {
-        return layer(ShellScript.load(ContainerImage.class, "busybox-layer.sh").text());
+        return layer(script("busybox-layer.sh"));
     }
 
     /// Packs the files that a Bash script creates in its working directory.
@@ -31,7 +64,7 @@ public record ContainerImage(List<byte[]> layers, Map<String, Object> config) {
             throws IOException, InterruptedException {
         Path archive = Files.createTempFile("belt-layer", ".tar.gz");
         try {
-            String pack = ShellScript.load(ContainerImage.class, "layer.sh").text();
+            String pack = script("layer.sh");
             var command =
                     new ArrayList<>(
                             List.of("bash", "-c", pack, "layer.sh", archive.toString(), script));

@@ -13,6 +13,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -36,13 +37,20 @@ final class Datacentre {
     private final Ground ground;
     private final Wiring wiring;
     private final Supplier<List<CloudGuest>> records;
+    private final Predicate<String> powerCut;
+    private final Map<String, Hypervisor> networks = new ConcurrentHashMap<>();
     private final Map<String, Thread> owners = new ConcurrentHashMap<>();
     private final Map<String, Host> hosts = new ConcurrentHashMap<>();
     private final List<Exception> failures = new CopyOnWriteArrayList<>();
     private final CountDownLatch closing = new CountDownLatch(1);
     private final Thread watcher;
 
-    private Datacentre(Ground ground, Wiring wiring, Supplier<List<CloudGuest>> records) {
+    private Datacentre(
+            Ground ground,
+            Wiring wiring,
+            Supplier<List<CloudGuest>> records,
+            Predicate<String> powerCut) {
+        this.powerCut = powerCut;
         this.ground = ground;
         this.wiring = wiring;
         this.records = records;
@@ -50,7 +58,16 @@ final class Datacentre {
     }
 
     static Datacentre open(Ground ground, Wiring wiring, Supplier<List<CloudGuest>> records) {
-        var opened = new Datacentre(ground, wiring, records);
+        return open(ground, wiring, records, _ -> false);
+    }
+
+    /// @param powerCut whether the machine with this ID stops without a shutdown
+    static Datacentre open(
+            Ground ground,
+            Wiring wiring,
+            Supplier<List<CloudGuest>> records,
+            Predicate<String> powerCut) {
+        var opened = new Datacentre(ground, wiring, records, powerCut);
         opened.watcher.start();
         return opened;
     }
@@ -58,6 +75,10 @@ final class Datacentre {
     /// The hosts that have disks, by the vendor's id.
     Map<String, Host> hosts() {
         return Map.copyOf(hosts);
+    }
+
+    Optional<Hypervisor> findNetwork(String id) {
+        return Optional.ofNullable(networks.get(id));
     }
 
     /// Removes all hosts.
@@ -98,8 +119,15 @@ final class Datacentre {
                     now = pause() ? find(first.id()) : Optional.empty()) {
                 CloudGuest guest = now.get();
                 if (network != null && (!guest.powered() || guest.restarts() != restarts)) {
-                    host.machine().stop();
-                    network.remove();
+                    networks.remove(guest.id());
+                    if (powerCut.test(guest.id())) {
+                        // The links go first, so that no peer sees its connections being closed.
+                        network.remove();
+                        host.machine().kill();
+                    } else {
+                        host.machine().stop();
+                        network.remove();
+                    }
                     network = null;
                 } else if (network != null) {
                     network.enforce(guest);
@@ -113,6 +141,7 @@ final class Datacentre {
                                     guest,
                                     ground.starts().incrementAndGet());
                     hotplugIfDue(host, network, guest);
+                    networks.put(guest.id(), network);
                     host.start(guest, network.machine());
                 }
             }
@@ -121,6 +150,7 @@ final class Datacentre {
             if (network != null) {
                 network.remove();
             }
+            networks.remove(first.id());
             hosts.remove(first.id());
         }
     }

@@ -40,7 +40,42 @@ final class Hypervisor {
                 "ipv4.neigh.wan.proxy_delay=0",
                 "ipv4.neigh.vpc.proxy_delay=0");
         wiring.connect(made.machine, own, at);
+        if (!at.publicIpv6().isEmpty()) {
+            made.routeIpv6(at.publicIpv6(), "2001:db8::1:%x".formatted(number));
+        }
         return made;
+    }
+
+    /// As at Hetzner: the machine has a /64 network of its own, and the gateway `fe80::1`.
+    private void routeIpv6(String address, String transit) throws InterruptedException {
+        own.set("ipv6.conf.all.forwarding=1");
+        own.ip(
+                """
+                addr add %s/64 dev wan nodad
+                addr add fe80::1/64 dev eth0 nodad
+                route add %s/64 dev eth0
+                route add ::/0 via %s
+                """
+                        .formatted(transit, address, Services.ADDRESS_V6));
+        own.nft(
+                """
+                table ip6 sources {
+                    chain check { type filter hook forward priority raw; iifname eth0 ip6 saddr != %s/64 drop; }
+                }
+                """
+                        .formatted(address));
+        machine.ip(
+                "addr add %s/64 dev eth0 nodad\nroute add ::/0 via fe80::1 dev eth0"
+                        .formatted(address));
+        internet.namespace().ip("route replace %s/64 via %s".formatted(address, transit));
+    }
+
+    /// Silently drops everything on the private network, or stops doing so. Any thread may call this.
+    void setPartitioned(boolean partitioned) throws InterruptedException {
+        own.nft(
+                partitioned
+                        ? "table ip partition { chain cut { type filter hook forward priority raw; iifname vpc drop; oifname vpc drop; }; }"
+                        : "delete table ip partition");
     }
 
     Namespace machine() {
@@ -59,9 +94,9 @@ final class Hypervisor {
     void enforce(CloudGuest guest) throws InterruptedException {
         String wanted =
                 """
-                table ip firewall
-                flush table ip firewall
-                table ip firewall {
+                table inet firewall
+                flush table inet firewall
+                table inet firewall {
                     chain passing {
                         type filter hook forward priority filter; policy drop;
                         ct state established,related accept
@@ -71,38 +106,49 @@ final class Hypervisor {
                 }
                 """
                         .formatted(
-                                rules("iifname { wan, vpc } ip saddr", guest.inbound()),
+                                rules("iifname { wan, vpc } %s saddr", guest.inbound()),
                                 // to its own public address, which is then the source too
                                 rules(
-                                        "iifname eth0 oifname eth0 ct original ip daddr",
+                                        "iifname eth0 oifname eth0 ct original %s daddr",
                                         guest.inbound()),
-                                rules("oifname { wan, vpc } ip daddr", guest.outbound()));
+                                rules("oifname { wan, vpc } %s daddr", guest.outbound()));
         if (!wanted.equals(rules)) {
             own.nft(wanted);
             rules = wanted;
         }
     }
 
+    /// @param match with a placeholder for the address family
     private static String rules(String match, List<Opening> openings) {
         return openings.stream()
                 .flatMap(each ->
                         each.peers().stream()
                                 .map(peer ->
                                         "%s %s %s counter accept\n"
-                                                .formatted(match, peer, service(each))))
+                                                .formatted(
+                                                        match.formatted(
+                                                                peer.contains(":") ? "ip6" : "ip"),
+                                                        peer,
+                                                        service(each, peer))))
                 .collect(Collectors.joining());
     }
 
-    private static String service(Opening opening) {
+    private static String service(Opening opening, String peer) {
         return switch (opening.protocol()) {
             case "all" -> "";
             case "tcp", "udp" ->
                     "%1$s dport >= %2$d %1$s dport <= %3$d"
                             .formatted(opening.protocol(), opening.fromPort(), opening.toPort());
             default ->
-                    "ip protocol icmp"
-                            + (opening.fromPort() < 0 ? "" : " icmp type " + opening.fromPort())
-                            + (opening.toPort() < 0 ? "" : " icmp code " + opening.toPort());
+                    peer.contains(":")
+                            ? "meta l4proto ipv6-icmp"
+                            : "ip protocol icmp"
+                                    + (opening.fromPort() < 0
+                                            ? ""
+                                            : " icmp type " + opening.fromPort())
+                                    + (opening.toPort() < 0
+                                            ? ""
+                                            : " icmp code " + opening.toPort());
         };
     }
 

@@ -42,6 +42,7 @@ final class Internet {
                 addr add %3$s/64 dev %1$s nodad
                 """
                         .formatted(PUBLIC, Services.ADDRESS, Services.ADDRESS_V6));
+        namespace.set("ipv6.conf.all.forwarding=1");
         return new Internet(namespace, distant ? LongDistanceLink.start(namespace) : null);
     }
 

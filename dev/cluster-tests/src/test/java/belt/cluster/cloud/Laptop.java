@@ -64,6 +64,7 @@ final class Laptop {
 
     private static void routeIpv6(Internet internet, Namespace router) throws InterruptedException {
         router.ip("addr add 2001:db8::2/64 dev wan nodad\naddr add 2001:db8:1::1/64 dev lan nodad");
+        router.ip("route add 2001:db8::/48 via " + Services.ADDRESS_V6);
         router.set("ipv6.conf.all.forwarding=1");
         router.nft(
                 """

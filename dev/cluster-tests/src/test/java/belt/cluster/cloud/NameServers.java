@@ -13,10 +13,11 @@ final class NameServers {
 
     private NameServers() {}
 
-    /// Resolves the names of {@link Services}. No other name exists.
+    /// Resolves the names of {@link Services} and {@link Hosting}. No other name exists.
     static Daemon startPublic(Internet internet, Path directory)
             throws IOException, InterruptedException {
         var options = new ArrayList<>(List.of("--local=/#/"));
+        options.add("--server=/" + Hosting.ZONE + "/" + Hosting.ADDRESS);
         // The HTTP proxy runs in this namespace and reads the laptop's resolv.conf.
         options.add(
                 "--listen-address="

@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /// An Internet with DNS, a web server and two registries, and a laptop that is connected to it: this process and its children.
 /// {@link CloudBed} adds the clouds. Needs root and `dev/isolated`. Used by one thread.
@@ -22,6 +23,7 @@ public final class NetworkBed {
     private final Registry privateRegistry;
     private final Services services;
     private final Laptop laptop;
+    private @Nullable Hosting hosting;
     private final List<Daemon> daemons = new ArrayList<>();
     private final Map<String, String> environment = new HashMap<>();
 
@@ -46,6 +48,14 @@ public final class NetworkBed {
         environment.put("BED_LOGS", directory.toString());
         environment.put("SSL_CERT_FILE", Laptop.AUTHORITY.toString());
         environment.put("CURL_CA_BUNDLE", Laptop.AUTHORITY.toString());
+        if (conditions.contains(Condition.HOSTING)) {
+            hosting = Hosting.start(internet, directory);
+            environment.putAll(Hosting.ENVIRONMENT);
+            hub.push(
+                    "library/postgres:15",
+                    ContainerImage.postgres().withLayer(ContainerImage.psqlLayer()));
+            hub.push("library/busybox:latest", ContainerImage.busybox("busybox"));
+        }
         if (conditions.contains(Condition.PROXY)) {
             startProxy(directory);
             setProxyVariables("http://" + Services.PROXY + ":" + PROXY_PORT, "localhost,127.0.0.1");
@@ -120,6 +130,9 @@ public final class NetworkBed {
     }
 
     public void close() throws InterruptedException {
+        if (hosting != null) {
+            hosting.close();
+        }
         daemons.forEach(Daemon::close);
         laptop.disconnect();
         services.close();

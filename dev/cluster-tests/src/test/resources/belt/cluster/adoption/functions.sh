@@ -22,8 +22,8 @@ base_image() (
     mkdir -m 1777 tmp
     cp /bin/busybox bin
     for program in sh httpd false cat; do ln -s busybox bin/$program; done
-    bash "$RESOURCES/../sample/postgres-files.sh" client
-    bash "$RESOURCES/../sample/postgres-files.sh" server "$(<"$RESOURCES/../sample/postgres-entrypoint.sh")"
+    bash "$RESOURCES/../cloud/postgres-files.sh" client
+    bash "$RESOURCES/../cloud/postgres-files.sh" server "$(<"$RESOURCES/../cloud/postgres-entrypoint.sh")"
     tar -c .
 )
 

@@ -72,9 +72,14 @@ public final class GuestMachine {
         processes.stop(Optional.empty());
     }
 
+    /// Ends all of its processes at once.
+    public void kill() throws InterruptedException {
+        processes.kill(Optional.empty());
+    }
+
     /// Kills it, and removes its disks.
     public void remove() throws InterruptedException {
-        processes.kill(Optional.empty());
+        kill();
         Tree.remove(processes.disk().folder());
     }
 }

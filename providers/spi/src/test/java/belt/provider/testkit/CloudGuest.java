@@ -35,19 +35,30 @@ public record CloudGuest(
     /// @param subnet the part of the range that is on its link
     /// @param privateAddress its address there
     /// @param publicAddress empty if it has none
+    /// @param publicIpv6 its address in the /64 network that is routed to it; empty if it has none
     public record Addresses(
             String vpc,
             String vpcRange,
             String subnet,
             String privateAddress,
-            String publicAddress) {}
+            String publicAddress,
+            String publicIpv6) {
+        public Addresses(
+                String vpc,
+                String vpcRange,
+                String subnet,
+                String privateAddress,
+                String publicAddress) {
+            this(vpc, vpcRange, subnet, privateAddress, publicAddress, "");
+        }
+    }
 
     /// A rule of a firewall, with groups and tags resolved.
     ///
     /// @param protocol `tcp`, `udp`, `icmp` or `all`
     /// @param fromPort the first port, or ICMP's type; -1 for any type
     /// @param toPort the last port, or ICMP's code; -1 for any code
-    /// @param peers IPv4 addresses and ranges
+    /// @param peers addresses and ranges; IPv6 only if the machine has it
     public record Opening(String protocol, int fromPort, int toPort, List<String> peers) {
         public static final Opening EVERYTHING = new Opening("all", 0, 0, List.of("0.0.0.0/0"));
     }

@@ -165,6 +165,17 @@ public final class FakeHetzner implements VendorAccount, AutoCloseable {
         lostAnswers.add(call);
     }
 
+    /// Cuts or restores a server's power, without a request to the API.
+    public synchronized void setPower(String id, boolean on) {
+        servers.act(servers.require(id), on ? "poweron" : "poweroff", Map.of(), clock.instant());
+    }
+
+    /// Whether a server was last stopped without a shutdown.
+    public synchronized boolean wasPowerCut(String id) {
+        return servers.servers.values().stream()
+                .anyMatch(each -> each.powerCut && id.equals(Long.toString(each.id)));
+    }
+
     /// A server ignores the signal to shut down.
     public synchronized void hang(String id) {
         servers.require(id).hangs = true;

@@ -25,6 +25,7 @@ final class FakeServer {
 
     String privateAddress = "";
     boolean hangs;
+    boolean powerCut;
     int restarts;
     BootFault fault = BootFault.NONE;
 
@@ -68,6 +69,10 @@ final class FakeServer {
 
     String name() {
         return Documents.text(asked, "name");
+    }
+
+    String ipv6Prefix() {
+        return "2001:db8:0:%x::".formatted(id & 0xffff);
     }
 
     void inject(BootFault next) {
@@ -142,7 +147,7 @@ final class FakeServer {
                                 "id",
                                 id + 1_000_000,
                                 "ip",
-                                "2001:db8:0:%x::/64".formatted(id & 0xffff),
+                                ipv6Prefix() + "/64",
                                 "blocked",
                                 false,
                                 "dns_ptr",

@@ -179,9 +179,13 @@ final class ServerCalls {
                 server.restarts++;
                 server.change("starting", "running", later);
             }
-            case "poweroff" -> server.change("stopping", "off", later);
+            case "poweroff" -> {
+                server.powerCut = true;
+                server.change("stopping", "off", later);
+            }
             case "shutdown" -> {
                 if (!server.hangs) {
+                    server.powerCut = false;
                     server.change("stopping", "off", later);
                 }
             }
@@ -228,8 +232,9 @@ final class ServerCalls {
                         range,
                         range,
                         server.privateAddress,
-                        server.publicAddress),
+                        server.publicAddress,
+                        server.ipv6Prefix() + "1"),
                 inbound,
-                List.of(CloudGuest.Opening.EVERYTHING));
+                List.of(SharedCalls.UNFILTERED));
     }
 }

@@ -14,6 +14,9 @@ import org.jspecify.annotations.Nullable;
 
 /// Keys, networks, placement groups and firewalls of the fake's project. Used under its lock.
 final class SharedCalls {
+    static final CloudGuest.Opening UNFILTERED =
+            new CloudGuest.Opening("all", 0, 0, List.of("0.0.0.0/0", "::/0"));
+
     static final Set<String> KINDS =
             Set.of("ssh_keys", "networks", "placement_groups", "firewalls");
 
@@ -188,7 +191,7 @@ final class SharedCalls {
                                                         labels)))
                         .toList();
         return walls.isEmpty()
-                ? List.of(CloudGuest.Opening.EVERYTHING)
+                ? List.of(UNFILTERED)
                 : walls.stream()
                         .flatMap(wall -> Documents.list(wall, "rules").stream())
                         .map(Documents::object)
@@ -199,10 +202,8 @@ final class SharedCalls {
 
     private static CloudGuest.Opening opening(Map<?, ?> rule) {
         List<String> peers =
-                Documents.list(rule, "source_ips").stream()
-                        .map(String::valueOf)
-                        .filter(each -> !each.contains(":"))
-                        .toList();
+                Documents.list(rule, "source_ips").stream().map(String::valueOf).toList();
+
         if (rule.get("port") == null) {
             return new CloudGuest.Opening(Documents.text(rule, "protocol"), -1, -1, peers);
         }

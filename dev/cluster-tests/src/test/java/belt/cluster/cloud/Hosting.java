@@ -1,0 +1,127 @@
+package belt.cluster.cloud;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+
+/// What a site rents in addition to machines: a DNS zone on BIND that accepts signed updates, and S3 storage on SeaweedFS.
+public final class Hosting {
+    public static final String ZONE = "shop.test";
+    public static final String ADDRESS = "198.51.100.8";
+    public static final String ADDRESS_V6 = "2001:db8::8";
+
+    /// Installed by `dev/judges`.
+    public static final Path SEAWEEDFS = Path.of("/var/cache/belt-judges/bin/weed");
+
+    private static final int S3_PORT = 8333;
+    private static final String TSIG_SECRET = "YSBrZXkgZm9yIHRoZSB0ZXN0IGJlZCdzIHpvbmUgb25seQ==";
+    private static final String S3_KEY = "shop";
+    private static final String S3_SECRET = "an-example-secret";
+
+    static final Map<String, String> ENVIRONMENT =
+            Map.of(
+                    "TSIG_SECRET",
+                    TSIG_SECRET,
+                    "S3_URL",
+                    "http://" + ADDRESS + ":" + S3_PORT,
+                    "S3_CREDENTIALS",
+                    "AWS_ACCESS_KEY_ID=" + S3_KEY + "\nAWS_SECRET_ACCESS_KEY=" + S3_SECRET);
+
+    private final Namespace namespace;
+    private final List<Daemon> daemons;
+
+    private Hosting(Namespace namespace, List<Daemon> daemons) {
+        this.namespace = namespace;
+        this.daemons = daemons;
+    }
+
+    static Hosting start(Internet internet, Path directory)
+            throws IOException, InterruptedException {
+        Namespace namespace = Namespace.create("hosting");
+        internet.plug(namespace, "wan", Internet.PUBLIC, ADDRESS, Internet.MTU);
+        namespace.ip(
+                """
+                addr add %s/32 dev wan
+                addr add %s/64 dev wan nodad
+                route add ::/0 via %s
+                %s
+                """
+                        .formatted(ADDRESS, ADDRESS_V6, Services.ADDRESS_V6, Internet.ROUTES));
+        return new Hosting(
+                namespace,
+                List.of(startBind(namespace, directory), startStorage(namespace, directory)));
+    }
+
+    /// Without recursion, validation and notifications, BIND contacts no other server.
+    private static Daemon startBind(Namespace namespace, Path directory)
+            throws IOException, InterruptedException {
+        Path data = Files.createDirectory(directory.resolve("bind"));
+        Files.writeString(
+                data.resolve("zone"),
+                "$TTL 300\n@ SOA ns admin 1 3600 600 86400 1\n@ NS ns\nns A " + ADDRESS + "\n");
+        Files.writeString(
+                data.resolve("hints"), ". 300 NS root.test.\nroot.test. 300 A 127.0.0.1\n");
+        Files.writeString(
+                data.resolve("named.conf"),
+                """
+                options { recursion no; dnssec-validation no; notify no; pid-file none; session-keyfile none; };
+                controls {};
+                key belt-dns { algorithm hmac-sha256; secret "%s"; };
+                zone "." { type hint; file "hints"; };
+                zone "%s" { type primary; file "zone"; update-policy { grant belt-dns zonesub A AAAA CNAME TXT; }; };
+                """
+                        .formatted(TSIG_SECRET, ZONE));
+        return Daemon.start(
+                namespace.kernel(),
+                53,
+                directory.resolve("bind.log"),
+                List.of(
+                        "env",
+                        "-C",
+                        data.toString(),
+                        "named",
+                        "-g",
+                        "-n",
+                        "1",
+                        "-c",
+                        "named.conf"));
+    }
+
+    private static Daemon startStorage(Namespace namespace, Path directory)
+            throws IOException, InterruptedException {
+        Path data = Files.createDirectory(directory.resolve("s3"));
+        Files.writeString(
+                data.resolve("s3.json"),
+                """
+                {"identities": [{"name": "shop", "actions": ["Admin"], "credentials": [{"accessKey": "%s", "secretKey": "%s"}]}]}
+                """
+                        .formatted(S3_KEY, S3_SECRET));
+        return Daemon.start(
+                namespace.kernel(),
+                S3_PORT,
+                directory.resolve("s3.log"),
+                List.of(
+                        "env",
+                        "-C",
+                        data.toString(),
+                        SEAWEEDFS.toString(),
+                        "server",
+                        "-s3",
+                        "-ip=" + ADDRESS,
+                        "-master.telemetry=false",
+                        "-master.volumeSizeLimitMB=64",
+                        "-master.peers=none",
+                        "-volume.max=200",
+                        "-s3.port=" + S3_PORT,
+                        "-s3.port.iceberg=0",
+                        "-s3.config=s3.json",
+                        "-dir=" + data));
+    }
+
+    void close() throws InterruptedException {
+        daemons.forEach(Daemon::close);
+        namespace.remove();
+    }
+}
