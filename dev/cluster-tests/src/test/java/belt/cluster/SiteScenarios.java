@@ -1,0 +1,202 @@
+package belt.cluster;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.assertj.core.api.SoftAssertions;
+
+/// The phases of {@link SiteSurvivalIT}. Each starts and ends with a healthy cluster. A missed bound does not stop a phase.
+record SiteScenarios(SiteCluster site, SiteTraffic traffic, SoftAssertions softly) {
+    /// The TTL in `belt.yaml`, plus 45 seconds.
+    private static final Duration MAX_OUTAGE = Duration.ofSeconds(10 + 45);
+
+    /// Several times what a recovery takes to start once its node is down.
+    private static final Duration PARTITION = Duration.ofSeconds(75);
+
+    private static final Duration STEADY = Duration.ofSeconds(15);
+
+    /// Always takes the machine whose loss hurts most, so the database is recovered repeatedly.
+    void cutPowerOfEachMachine() throws InterruptedException {
+        var remaining = new ArrayList<>(site.nodesIn("ready"));
+        while (!remaining.isEmpty()) {
+            String node =
+                    Stream.of(site.nodesRunning("shop_db"), site.leader(), remaining)
+                            .flatMap(List::stream)
+                            .filter(remaining::contains)
+                            .findFirst()
+                            .orElseThrow();
+            remaining.remove(node);
+            cutPower(node);
+        }
+    }
+
+    void cutPower(String node) throws InterruptedException {
+        boolean database = site.nodesRunning("shop_db").contains(node);
+        Instant snapshot = database ? lastSnapshot() : Instant.MIN;
+        report("%s loses power", describe(node));
+        site.setPower(node, false);
+        Instant cut = Instant.now();
+        awaitDown(node);
+        Instant down = Instant.now();
+        report("down after %d s", seconds(cut, down));
+        Instant writable = traffic.awaitOrderAfter(down);
+        checkOutage(node, cut);
+        if (database) {
+            Instant stated = awaitLossAlert(node);
+            List<Instant> lost = traffic.takeLostOrders();
+            report(
+                    "database back after %d s, from a snapshot %d s before the loss; %d orders lost, %d kept",
+                    seconds(cut, writable),
+                    seconds(stated, cut),
+                    lost.size(),
+                    traffic.orderCount());
+            softly.assertThat(stated)
+                    .as("the snapshot restored for " + node)
+                    .isAfter(snapshot.minusSeconds(1))
+                    .isAfter(cut.minus(Duration.ofMinutes(5)));
+            softly.assertThat(lost)
+                    .as("orders lost with %s, after %s", node, stated)
+                    .allMatch(stated::isBefore);
+        }
+
+        Instant restored = Instant.now();
+        site.setPower(node, true);
+        checkNothingLost("the return of " + node, restored);
+        if (database) {
+            softly.assertThat(
+                            site.bed()
+                                    .findRoot(site.machine(node).id())
+                                    .orElseThrow()
+                                    .resolve("var/lib/docker/volumes/shop_data/_data/PG_VERSION"))
+                    .exists();
+        }
+    }
+
+    /// Visitors can still reach the isolated machine, so its database keeps accepting orders.
+    void partitionDatabase() throws InterruptedException {
+        String node = site.nodesRunning("shop_db").getFirst();
+        String other =
+                site.nodesIn("ready").stream()
+                        .filter(each -> !each.equals(node))
+                        .findFirst()
+                        .orElseThrow();
+        report("%s is partitioned", describe(node));
+        site.bed().setPartitioned(site.machine(node).id(), true);
+        Instant cut = Instant.now();
+        awaitDown(node);
+        Instant end = Instant.now().plus(PARTITION);
+        var accepting = new ArrayList<String>();
+        Operator.eventually(
+                "an alert that the database is not being recovered",
+                () -> {
+                    Stream.of(node, other)
+                            .filter(each ->
+                                    traffic.orderAt(site.machine(each).addresses().publicAddress()))
+                            .forEach(accepting::add);
+                    return Instant.now().isAfter(end)
+                            && site.alerts().contains("has not confirmed that the machine is off");
+                });
+        report("%d orders accepted in %d s", accepting.size(), seconds(cut, Instant.now()));
+        softly.assertThat(accepting).as("the machines that accepted orders").containsOnly(node);
+        checkOutage(node, cut);
+
+        Instant healed = Instant.now();
+        site.bed().setPartitioned(site.machine(node).id(), false);
+        checkNothingLost("the end of the partition", healed);
+        softly.assertThat(site.nodesRunning("shop_db")).containsExactly(node);
+    }
+
+    void replaceEachMachine() throws InterruptedException {
+        for (String node : site.nodesIn("ready")) {
+            replace(node);
+        }
+    }
+
+    void replace(String node) throws InterruptedException {
+        report("%s is replaced", describe(node));
+        Instant started = Instant.now();
+        System.out.println(
+                site.sh()
+                        .ok(
+                                """
+                                exec 2>&1
+                                belt create -y --accept-risk cost 1gb new-%1$s
+                                belt node replace -y --move-volumes %1$s new-%1$s
+                                belt rm -y --accept-risk data-loss %1$s
+                                sed -i 's/name: %1$s/name: new-%1$s/' belt.yaml
+                                belt up -y
+                                """
+                                        .formatted(node)));
+        checkNothingLost("the replacement of " + node, started);
+    }
+
+    private void awaitDown(String node) throws InterruptedException {
+        Operator.eventually(node + " is down", () -> site.nodesIn("down").contains(node));
+    }
+
+    private void checkOutage(String node, Instant cut) throws InterruptedException {
+        Instant steady = traffic.awaitSteadyPages(cut, STEADY);
+        report(
+                "pages back after %d s; %d requests failed",
+                seconds(cut, steady), traffic.failuresSince(cut).size());
+        softly.assertThat(Duration.between(cut, steady))
+                .as("the outage without " + node)
+                .isLessThanOrEqualTo(MAX_OUTAGE);
+    }
+
+    private void checkNothingLost(String event, Instant since) throws InterruptedException {
+        site.awaitHealthy();
+        Instant healthy = Instant.now();
+        traffic.awaitOrderAfter(healthy);
+        traffic.awaitSteadyPages(healthy, Duration.ofSeconds(5));
+        report(
+                "%s took %d s; %d requests failed, %d sent so far",
+                event,
+                seconds(since, healthy),
+                traffic.failuresSince(since).size(),
+                traffic.pageCount());
+        softly.assertThat(traffic.failuresSince(since)).as("requests lost in " + event).isEmpty();
+        softly.assertThat(traffic.takeLostOrders()).as("orders lost in " + event).isEmpty();
+        softly.assertThat(traffic.mostDatabases())
+                .as("databases at once, up to " + event)
+                .isEqualTo(1);
+    }
+
+    private Instant lastSnapshot() {
+        return Instant.parse(
+                site.sh().ok("belt volume ls -o json | jq -r '.. | .backup?.time? // empty'"));
+    }
+
+    /// Returns the time after which the alert says that writes are lost.
+    private Instant awaitLossAlert(String node) throws InterruptedException {
+        var alert = Pattern.compile("writes after (\\S+) are lost, except on the disk of " + node);
+        Operator.await("an alert about the lost writes", site::alerts, alert.asPredicate());
+        return alert.matcher(site.alerts())
+                .results()
+                .map(each -> Instant.parse(each.group(1)))
+                .max(Instant::compareTo)
+                .orElseThrow();
+    }
+
+    private String describe(String node) {
+        return node
+                + " "
+                + Stream.concat(
+                                site.leader().stream().filter(node::equals).map(_ -> "leader"),
+                                Stream.of("shop_db", "shop_pages", "belt-autoscale")
+                                        .filter(service ->
+                                                site.nodesRunning(service).contains(node)))
+                        .toList();
+    }
+
+    private static long seconds(Instant from, Instant to) {
+        return Duration.between(from, to).toSeconds();
+    }
+
+    private static void report(String format, Object... values) {
+        System.out.println(Instant.now() + " site: " + format.formatted(values));
+    }
+}
