@@ -44,7 +44,6 @@ record SiteCluster(CloudBed bed, Terminal sh) {
                     },
                     "created");
         }
-        sh.ok("belt volume backup shop_data");
         awaitHealthy();
     }
 
@@ -108,11 +107,9 @@ record SiteCluster(CloudBed bed, Terminal sh) {
 
     /// The node ID of each running task.
     private List<String> tasksOf(String service) {
-        return list(
-                        "/tasks",
-                        "{\"service\":[\"%s\"],\"desired-state\":[\"running\"]}".formatted(service))
-                .stream()
+        return list("/tasks", "{\"service\":[\"%s\"]}".formatted(service)).stream()
                 .filter(task -> task.text("Status", "State").equals("running"))
+                .filter(task -> task.text("DesiredState").matches("running|complete"))
                 .map(task -> task.text("NodeID"))
                 .toList();
     }

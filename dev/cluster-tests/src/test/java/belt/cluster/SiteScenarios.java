@@ -18,6 +18,13 @@ record SiteScenarios(SiteCluster site, SiteTraffic traffic, SoftAssertions softl
 
     private static final Duration STEADY = Duration.ofSeconds(15);
 
+    /// The only snapshot that is not scheduled, so that even the first recovery has orders to restore.
+    void backUpFirstOrders() throws InterruptedException {
+        traffic.awaitAddresses(5);
+        traffic.awaitOrderAfter(Instant.now().plusSeconds(4));
+        site.sh().ok("belt volume backup shop_data");
+    }
+
     /// Always takes the machine whose loss hurts most, so the database is recovered repeatedly.
     void cutPowerOfEachMachine() throws InterruptedException {
         var remaining = new ArrayList<>(site.nodesIn("ready"));
@@ -30,29 +37,48 @@ record SiteScenarios(SiteCluster site, SiteTraffic traffic, SoftAssertions softl
                             .orElseThrow();
             remaining.remove(node);
             cutPower(node);
+            restorePower(node);
         }
+    }
+
+    /// The interrupted backup leaves a task and a repository lock behind, which must not block the next one.
+    void cutPowerDuringBackup() throws InterruptedException {
+        String node = site.nodesRunning("shop_db").getFirst();
+        awaitBackupOn(List.of());
+        awaitBackupOn(List.of(node));
+        cutPower(node);
+        Instant recovered = Instant.now();
+        awaitBackupOn(site.nodesRunning("shop_db"));
+        Operator.await("a new snapshot", this::lastSnapshot, recovered.minus(STEADY)::isBefore);
+        restorePower(node);
+    }
+
+    private void awaitBackupOn(List<String> nodes) throws InterruptedException {
+        Operator.becomes(
+                "the nodes with a backup task", () -> site.nodesRunning("shop_data-backup"), nodes);
     }
 
     void cutPower(String node) throws InterruptedException {
         boolean database = site.nodesRunning("shop_db").contains(node);
         Instant snapshot = database ? lastSnapshot() : Instant.MIN;
-        report("%s loses power", describe(node));
+        report("%s loses power".formatted(describe(node)));
         site.setPower(node, false);
         Instant cut = Instant.now();
         awaitDown(node);
         Instant down = Instant.now();
-        report("down after %d s", seconds(cut, down));
+        report("down after %d s".formatted(seconds(cut, down)));
         Instant writable = traffic.awaitOrderAfter(down);
         checkOutage(node, cut);
         if (database) {
             Instant stated = awaitLossAlert(node);
             List<Instant> lost = traffic.takeLostOrders();
             report(
-                    "database back after %d s, from a snapshot %d s before the loss; %d orders lost, %d kept",
-                    seconds(cut, writable),
-                    seconds(stated, cut),
-                    lost.size(),
-                    traffic.orderCount());
+                    "database back after %d s, from a snapshot %d s before the loss; %d orders lost, %d kept"
+                            .formatted(
+                                    seconds(cut, writable),
+                                    seconds(stated, cut),
+                                    lost.size(),
+                                    traffic.orderCount()));
             softly.assertThat(stated)
                     .as("the snapshot restored for " + node)
                     .isAfter(snapshot.minusSeconds(1))
@@ -61,11 +87,13 @@ record SiteScenarios(SiteCluster site, SiteTraffic traffic, SoftAssertions softl
                     .as("orders lost with %s, after %s", node, stated)
                     .allMatch(stated::isBefore);
         }
+    }
 
+    private void restorePower(String node) throws InterruptedException {
         Instant restored = Instant.now();
         site.setPower(node, true);
         checkNothingLost("the return of " + node, restored);
-        if (database) {
+        if (site.alerts().contains("on the disk of " + node)) {
             softly.assertThat(
                             site.bed()
                                     .findRoot(site.machine(node).id())
@@ -83,7 +111,7 @@ record SiteScenarios(SiteCluster site, SiteTraffic traffic, SoftAssertions softl
                         .filter(each -> !each.equals(node))
                         .findFirst()
                         .orElseThrow();
-        report("%s is partitioned", describe(node));
+        report("%s is partitioned".formatted(describe(node)));
         site.bed().setPartitioned(site.machine(node).id(), true);
         Instant cut = Instant.now();
         awaitDown(node);
@@ -99,7 +127,9 @@ record SiteScenarios(SiteCluster site, SiteTraffic traffic, SoftAssertions softl
                     return Instant.now().isAfter(end)
                             && site.alerts().contains("has not confirmed that the machine is off");
                 });
-        report("%d orders accepted in %d s", accepting.size(), seconds(cut, Instant.now()));
+        report(
+                "%d orders accepted in %d s"
+                        .formatted(accepting.size(), seconds(cut, Instant.now())));
         softly.assertThat(accepting).as("the machines that accepted orders").containsOnly(node);
         checkOutage(node, cut);
 
@@ -110,13 +140,19 @@ record SiteScenarios(SiteCluster site, SiteTraffic traffic, SoftAssertions softl
     }
 
     void replaceEachMachine() throws InterruptedException {
+        Instant started = Instant.now();
+        int before = traffic.pageCount();
         for (String node : site.nodesIn("ready")) {
             replace(node);
         }
+        report("%d requests during all replacements".formatted(traffic.pageCount() - before));
+        softly.assertThat(traffic.failuresSince(started))
+                .as("requests lost in or between replacements")
+                .isEmpty();
     }
 
     void replace(String node) throws InterruptedException {
-        report("%s is replaced", describe(node));
+        report("%s is replaced".formatted(describe(node)));
         Instant started = Instant.now();
         System.out.println(
                 site.sh()
@@ -140,8 +176,8 @@ record SiteScenarios(SiteCluster site, SiteTraffic traffic, SoftAssertions softl
     private void checkOutage(String node, Instant cut) throws InterruptedException {
         Instant steady = traffic.awaitSteadyPages(cut, STEADY);
         report(
-                "pages back after %d s; %d requests failed",
-                seconds(cut, steady), traffic.failuresSince(cut).size());
+                "pages back after %d s; %d requests failed"
+                        .formatted(seconds(cut, steady), traffic.failuresSince(cut).size()));
         softly.assertThat(Duration.between(cut, steady))
                 .as("the outage without " + node)
                 .isLessThanOrEqualTo(MAX_OUTAGE);
@@ -149,15 +185,17 @@ record SiteScenarios(SiteCluster site, SiteTraffic traffic, SoftAssertions softl
 
     private void checkNothingLost(String event, Instant since) throws InterruptedException {
         site.awaitHealthy();
+        traffic.awaitAddresses(5);
         Instant healthy = Instant.now();
         traffic.awaitOrderAfter(healthy);
         traffic.awaitSteadyPages(healthy, Duration.ofSeconds(5));
         report(
-                "%s took %d s; %d requests failed, %d sent so far",
-                event,
-                seconds(since, healthy),
-                traffic.failuresSince(since).size(),
-                traffic.pageCount());
+                "%s took %d s; %d requests failed, %d sent so far"
+                        .formatted(
+                                event,
+                                seconds(since, healthy),
+                                traffic.failuresSince(since).size(),
+                                traffic.pageCount()));
         softly.assertThat(traffic.failuresSince(since)).as("requests lost in " + event).isEmpty();
         softly.assertThat(traffic.takeLostOrders()).as("orders lost in " + event).isEmpty();
         softly.assertThat(traffic.mostDatabases())
@@ -196,7 +234,7 @@ record SiteScenarios(SiteCluster site, SiteTraffic traffic, SoftAssertions softl
         return Duration.between(from, to).toSeconds();
     }
 
-    private static void report(String format, Object... values) {
-        System.out.println(Instant.now() + " site: " + format.formatted(values));
+    private static void report(String text) {
+        System.out.println(Instant.now() + " site: " + text);
     }
 }

@@ -18,11 +18,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /// A web application with PostgreSQL on five machines survives the loss of each, a partition, and the replacement of all.
-/// `-Dbelt.phases=power,partition,replace` selects the phases and their order.
+/// `-Dbelt.phases=power,partition,replace,backup` selects the phases and their order.
 @Tag("full")
 class SiteSurvivalIT extends SharedCluster {
     private static final String PHASES =
-            System.getProperty("belt.phases", "power,partition,replace");
+            System.getProperty("belt.phases", "power,partition,replace,backup");
 
     @SuppressWarnings("NullAway.Init") // set by make
     private SiteCluster site;
@@ -72,11 +72,13 @@ class SiteSurvivalIT extends SharedCluster {
             softly.setAfterAssertionErrorCollected(
                     failure -> System.out.println(failure.getMessage()));
             var scenarios = new SiteScenarios(site, traffic, softly);
+            scenarios.backUpFirstOrders();
             for (String phase : PHASES.split(",", -1)) {
                 switch (phase) {
                     case "power" -> scenarios.cutPowerOfEachMachine();
                     case "partition" -> scenarios.partitionDatabase();
                     case "replace" -> scenarios.replaceEachMachine();
+                    case "backup" -> scenarios.cutPowerDuringBackup();
                     default -> throw new IllegalArgumentException("unknown phase " + phase);
                 }
             }

@@ -112,6 +112,13 @@ final class SiteTraffic implements AutoCloseable {
                 .toList();
     }
 
+    void awaitAddresses(int count) throws InterruptedException {
+        Operator.becomes(
+                "the number of A and AAAA records",
+                () -> List.of(ipv4.addressCount(), ipv6.addressCount()),
+                List.of(count, count));
+    }
+
     /// Waits until the page has been served without a failure for this long, and returns the start of that period.
     Instant awaitSteadyPages(Instant since, Duration period) throws InterruptedException {
         Operator.eventually(

@@ -46,7 +46,8 @@ final class SiteVisitor {
     Visit get(String path) {
         Instant started = Instant.now();
         try {
-            return get(resolve(), path);
+            List<InetAddress> all = resolve();
+            return get(all.get(ThreadLocalRandom.current().nextInt(all.size())), path);
         } catch (IOException e) {
             return new Visit(started, Type.string(type), false, e.toString());
         }
@@ -74,7 +75,16 @@ final class SiteVisitor {
         }
     }
 
-    private synchronized InetAddress resolve() throws IOException {
+    /// The number of addresses that it currently uses.
+    int addressCount() {
+        try {
+            return resolve().size();
+        } catch (IOException _) {
+            return 0;
+        }
+    }
+
+    private synchronized List<InetAddress> resolve() throws IOException {
         if (Instant.now().isAfter(expiry)) {
             List<Record> records =
                     resolver.send(
@@ -94,6 +104,6 @@ final class SiteVisitor {
                             .toList();
             expiry = Instant.now().plusSeconds(records.getFirst().getTTL());
         }
-        return addresses.get(ThreadLocalRandom.current().nextInt(addresses.size()));
+        return addresses;
     }
 }

@@ -11,6 +11,7 @@ dns:
   provider: rfc2136
   zones: [shop.test]
   ttl: 10s
+  nodes: 5 # so that every lost machine has visitors
   server: 198.51.100.8
   key_name: belt-dns
   secret: ${TSIG_SECRET}
