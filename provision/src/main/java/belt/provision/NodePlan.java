@@ -24,7 +24,8 @@ record NodePlan(
         List<String> warnings) {
     /// @param version the one that ran before
     /// @param steps start it again; the last one waits for it
-    record Rollback(String version, List<Step> steps) {}
+    /// @param resumed whether an interrupted run recorded the version
+    record Rollback(String version, List<Step> steps, boolean resumed) {}
 
     /// @param until waits for the condition
     /// @param cure a step to try once if it does not hold; empty for none

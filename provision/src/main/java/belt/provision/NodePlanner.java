@@ -337,12 +337,12 @@ final class NodePlanner {
         boolean sameVersion = version.equals(bundle.version());
         boolean setAside = (recorded.isPresent() && replaced) || (sameVersion && installs);
         if (setAside || !sameVersion) {
-            planRollback(version, setAside);
+            planRollback(version, setAside, recorded.isPresent());
         }
         return Optional.of(version);
     }
 
-    private void planRollback(String version, boolean setAside) {
+    private void planRollback(String version, boolean setAside, boolean resumed) {
         var back = new ArrayList<Step>();
         back.add(new Step.Remove(List.of(NodePaths.APPLIED)));
         if (setAside) {
@@ -352,7 +352,7 @@ final class NodePlanner {
         back.add(new Step.Remove(List.of(NodePaths.FALLBACK)));
         back.add(beltd.run(Action.RESTART));
         back.add(beltd.awaitAnswer());
-        rollback = Optional.of(new NodePlan.Rollback(version, back));
+        rollback = Optional.of(new NodePlan.Rollback(version, back, resumed));
     }
 
     private static Step restoreBuild(String version) {

@@ -80,10 +80,11 @@ public final class NodeProvisioner {
     /// Checks a new build of beltd once it responds, while the previous one can still be restored.
     @FunctionalInterface
     public interface BuildTrial {
-        BuildTrial NONE = _ -> {};
+        BuildTrial NONE = (_, _) -> {};
 
+        /// @param resumed whether an earlier run was interrupted before its build passed
         /// @throws BeltException.OperationFailed to roll the machine back
-        void await(String machine) throws InterruptedException;
+        void await(String machine, boolean resumed) throws InterruptedException;
     }
 
     /// One machine and its spec.
@@ -293,7 +294,7 @@ public final class NodeProvisioner {
                                     events,
                                     stop));
             if (planned.rollback().isPresent()) {
-                trial.await(plan.node());
+                trial.await(plan.node(), planned.rollback().get().resumed());
                 last.set(null);
                 var cleanUp =
                         new Plan(plan.node(), steps.subList(started, steps.size()), List.of());

@@ -329,6 +329,7 @@ class NodePlannerTest {
 
             assertThat(summaries(planned.plan()))
                     .doesNotContain("write /opt/belt/.fallback (0644)", "remove /opt/belt/1.0");
+            assertThat(planned.rollback().orElseThrow().resumed()).isTrue();
             assertThat(planned.rollback().orElseThrow().steps())
                     .extracting(Step::summary)
                     .containsSequence(

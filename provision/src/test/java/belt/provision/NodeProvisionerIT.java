@@ -278,7 +278,7 @@ class NodeProvisionerIT {
                         true,
                         false,
                         true,
-                        _ -> {
+                        (_, _) -> {
                             throw new BeltException.OperationFailed(
                                     ProvisionProblem.SERVICE_DID_NOT_START, "no session");
                         });

@@ -24,6 +24,7 @@ final class ReconnectTrial implements BuildTrial {
     private final StopRequest stop;
     private final Duration timeout;
     private final Map<String, String> expected = new HashMap<>();
+    private Set<String> absentBefore = Set.of();
     private Optional<Set<String>> missing = Optional.empty();
     private Deadline nextRequest = Deadline.in(Duration.ZERO);
     private long requestedNanos = System.nanoTime();
@@ -34,23 +35,21 @@ final class ReconnectTrial implements BuildTrial {
         this.timeout = timeout;
     }
 
-    /// Called before the restarts. A node that has no session now says nothing about the new build.
+    /// Called before the restarts. A node that has no session now says nothing about the new build, unless an interrupted upgrade
+    /// may have disconnected it.
     ///
     /// @param nodes node IDs by machine name
     void expect(Map<String, String> nodes) throws InterruptedException {
         if (!nodes.isEmpty()) {
-            missingAfter(System.nanoTime())
-                    .ifPresent(absent -> {
-                        expected.putAll(nodes);
-                        expected.values().removeAll(absent);
-                    });
+            expected.putAll(nodes);
+            absentBefore = missingAfter(System.nanoTime()).orElse(Set.of());
         }
     }
 
     @Override
-    public void await(String machine) throws InterruptedException {
+    public void await(String machine, boolean resumed) throws InterruptedException {
         String id = expected.get(machine);
-        if (id == null) {
+        if (id == null || (absentBefore.contains(id) && !resumed)) {
             return;
         }
         Deadline deadline = Deadline.in(timeout);
@@ -81,7 +80,7 @@ final class ReconnectTrial implements BuildTrial {
     private synchronized Optional<Set<String>> missingAfter(long nanos)
             throws InterruptedException {
         if (requestedNanos - nanos <= 0) {
-            Thread.sleep(nextRequest.left());
+            nextRequest.pause(POLL_INTERVAL);
             requestedNanos = System.nanoTime();
             nextRequest = Deadline.in(POLL_INTERVAL);
             try {

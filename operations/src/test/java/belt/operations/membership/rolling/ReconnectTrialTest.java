@@ -18,10 +18,19 @@ class ReconnectTrialTest {
         trial.expect(Map.of("absent", "1", "back", "2", "lost", "3"));
         missing.add("3");
 
-        assertThatThrownBy(() -> trial.await("lost"))
+        assertThatThrownBy(() -> trial.await("lost", false))
                 .isInstanceOf(BeltException.OperationFailed.class)
                 .hasMessageContaining("did not reconnect");
-        trial.await("absent");
-        trial.await("back");
+        trial.await("absent", false);
+        trial.await("back", false);
+    }
+
+    @Test
+    void failsForANodeThatAnInterruptedUpgradeLeftDisconnected() throws InterruptedException {
+        var trial = new ReconnectTrial(() -> Set.of("1"), StopRequest.NEVER, Duration.ZERO);
+        trial.expect(Map.of("absent", "1"));
+
+        assertThatThrownBy(() -> trial.await("absent", true))
+                .isInstanceOf(BeltException.OperationFailed.class);
     }
 }
