@@ -153,6 +153,11 @@ public final class Apis implements Connections.Kept {
         return pings.answering(machines);
     }
 
+    public List<Reached> answering(List<Machine> machines, Patience patience)
+            throws InterruptedException {
+        return pings.answering(machines, patience);
+    }
+
     /// As {@link #answering}, for machines that are probably broken: each gets only a few seconds.
     public List<Reached> answeringPromptly(List<Machine> machines) throws InterruptedException {
         return pings.answeringPromptly(machines);

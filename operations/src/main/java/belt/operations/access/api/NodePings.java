@@ -91,7 +91,11 @@ final class NodePings {
                 Patience.of(
                         Duration.ofSeconds(1),
                         Duration.ofSeconds(machines.size() > MAX_PARALLEL ? 1 : 3));
-        return answering(machines, _ -> prompt, ClusterClient.MAX_CONCURRENT_REQUESTS);
+        return answering(machines, prompt);
+    }
+
+    List<Reached> answering(List<Machine> machines, Patience patience) throws InterruptedException {
+        return answering(machines, _ -> patience, ClusterClient.MAX_CONCURRENT_REQUESTS);
     }
 
     private List<Reached> answering(

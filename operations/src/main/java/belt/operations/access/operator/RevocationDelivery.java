@@ -49,7 +49,7 @@ public record RevocationDelivery(ClusterState cluster, Apis apis, int parallel) 
         write(RetiredKeys.REVOKED_OPERATORS, known);
 
         Set<Machine> answering =
-                apis.answeringPromptly(machines).stream()
+                apis.answering(machines, apis.promptPatience()).stream()
                         .map(Apis.Reached::machine)
                         .collect(Collectors.toSet());
         var jobs =
