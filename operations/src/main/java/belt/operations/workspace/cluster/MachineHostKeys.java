@@ -59,9 +59,10 @@ public final class MachineHostKeys {
                     // A node that is down may belong to a former machine with this name.
                     .filter(NodeSummary::ready)
                     .flatMap(node -> SshPublicKey.parse(node.description().sshHostKey()))
-                    .filter(_ ->
+                    .filter(key ->
                             !machine.addresses().isEmpty()
-                                    && known.hasFirstBootKey(target(machine)))
+                                    && (known.hasFirstBootKey(target(machine))
+                                            || known.hasSupersededKey(target(machine), key)))
                     .ifPresent(key -> own.put(target(machine), key));
         }
         if (!own.isEmpty()) {

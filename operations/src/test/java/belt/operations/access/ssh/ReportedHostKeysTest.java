@@ -93,6 +93,20 @@ class ReportedHostKeysTest {
     }
 
     @Test
+    void aSupersededKeyCanBeRemovedForOpenSsh() {
+        pinFirstBootKey();
+        assertThat(accepts(own, "w1", true)).isTrue();
+        assertThat(known.hasSupersededKey(WORKER, newKey())).isFalse();
+        assertThat(known.hasSupersededKey(WORKER, own)).isTrue();
+
+        known.succeed(Map.of(WORKER, own));
+        pinFirstBootKey();
+
+        assertThat(known.hasSupersededKey(WORKER, own)).isFalse();
+        assertThat(known.file()).content().contains(own.base64()).doesNotContain(shared.base64());
+    }
+
+    @Test
     void aPlanAcceptsTheKeyWithoutPinningIt() {
         pinFirstBootKey();
         assertThat(accepts(own, "w1", false)).isTrue();

@@ -109,6 +109,13 @@ public final class KnownHosts {
         return !pins.isEmpty() && pins.stream().allMatch(KnownHosts::isFirstBoot);
     }
 
+    /// Whether this key has overridden a first-boot key whose line remains. OpenSSH accepts both until {@link #succeed} removes it.
+    public boolean hasSupersededKey(SshTarget target, SshPublicKey own) {
+        return entries(read(), target).values().stream()
+                        .anyMatch(each -> !each.marked() && isFirstBoot(each))
+                && keysOf(target).equals(List.of(own));
+    }
+
     /// Overrides a first-boot key by appending a line, which does not require the cluster's lock.
     public void supersedeFirstBootKey(SshTarget target, SshPublicKey own) {
         lock.lock();
