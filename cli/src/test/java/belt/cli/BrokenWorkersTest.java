@@ -104,7 +104,8 @@ class BrokenWorkersTest {
                                         .containsPattern("node3\t1\\.0\\.1")
                                         .containsPattern("dead40.*refused");
                                 assertThat(cluster.belt(Exit.FAILED, "cert status").out)
-                                        .containsPattern("node3\tnode\t.*good");
+                                        .containsPattern("node3\tnode\t.*good")
+                                        .containsPattern("dead40\tserver\t.*missing");
                                 assertThat(cluster.belt("ls @workers").out).contains("node2");
                             });
             assertThat(contacted).containsExactly(MANAGER);

@@ -26,6 +26,7 @@ import belt.pki.Pem;
 import belt.pki.Validity;
 import belt.provider.Machine;
 import java.io.IOException;
+import java.net.SocketTimeoutException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -182,7 +183,8 @@ public final class CertificateInspector {
         if (stored == null
                 && report instanceof Outcome.Failed<?> failed
                 && failed.problem() instanceof BeltException.Unreachable
-                && Nodes.isNode(cluster, machine)) {
+                && Nodes.isNode(cluster, machine)
+                && !hasClosedPort(machine, failed.problem())) {
             return CertificateStatus.silent(
                     machine.name(), "unknown: " + OutcomeSummary.reason(failed));
         }
@@ -191,6 +193,16 @@ public final class CertificateInspector {
             return live.silent() ? recorded : live;
         } catch (BeltException _) {
             return recorded;
+        }
+    }
+
+    /// A node without a certificate does not open its API port.
+    private boolean hasClosedPort(Machine machine, BeltException problem) {
+        try {
+            return !(problem.getCause() instanceof SocketTimeoutException)
+                    && apis.get().refuses(machine);
+        } catch (BeltException _) {
+            return false;
         }
     }
 
