@@ -5,6 +5,7 @@ import belt.model.Node;
 import belt.model.NodeState;
 import belt.model.TaskState;
 import belt.model.group.GroupLabels;
+import belt.model.health.BackendChecks;
 import belt.model.health.NodeWarning;
 import belt.model.health.ProblemKind;
 import belt.model.state.GroupPolicy;
@@ -85,6 +86,16 @@ record NodeRules(View view, Instant now, Consumer<Condition> found) {
     /// Null for a warning that {@link ServiceRules} evaluates.
     private @Nullable Condition condition(String node, NodeWarning warning) {
         return switch (warning) {
+            case NodeWarning.Backend check when check.equals(BackendChecks.NO_LUA) ->
+                    Condition.of(
+                                    ProblemKind.PROXY_DEGRADED,
+                                    node,
+                                    node,
+                                    "HAProxy on "
+                                            + node
+                                            + " was built without Lua, so it may drop requests under overload")
+                            .withCommand("belt help https")
+                            .after(Duration.ZERO);
             case NodeWarning.Backend _ -> null;
             case NodeWarning.Disk(var path, var percent) ->
                     disk(node, path, "is " + percent + "% full", "df -h");

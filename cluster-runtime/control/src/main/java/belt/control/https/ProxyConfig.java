@@ -3,6 +3,7 @@ package belt.control.https;
 import belt.core.BeltException;
 import belt.model.FileKind;
 import belt.model.health.BackendChecks;
+import belt.model.health.NodeWarning;
 import belt.model.route.BackendProtocol;
 import belt.model.route.ProxyLabels;
 import belt.model.route.Route;
@@ -229,6 +230,14 @@ record ProxyConfig(
                                         server(each)))
                 .distinct()
                 .forEach(lines::add);
+        NodeWarning.Backend noLua = BackendChecks.NO_LUA;
+        lines.addAll(List.of(".if feature(LUA)", ".else")); // HAProxy 2.4 has no negation
+        lines.add(
+                "server %s 127.0.0.1:%d check"
+                        .formatted(
+                                BackendChecks.serverName(noLua.service(), noLua.port()),
+                                noLua.port()));
+        lines.add(".endif");
         return section("backend checks", lines);
     }
 

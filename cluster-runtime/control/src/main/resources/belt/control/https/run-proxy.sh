@@ -1,10 +1,6 @@
 #!/bin/sh
 # Runs HAProxy, installing it if needed. Running proxies are replaced only if the last line changes.
 trap 'exit 0' USR1 # lets an installation finish when the task is replaced
-if haproxy -vv 2>/dev/null | grep -qw -e -LUA; then
-    echo "$(command -v haproxy) was built without Lua, which the proxy needs to handle overload; replace it with the distribution's package" >&2
-    exit 1
-fi
 (
     flock 9
     if ! command -v haproxy >/dev/null && ensure_program haproxy; then

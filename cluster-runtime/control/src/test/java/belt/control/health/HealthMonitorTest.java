@@ -20,6 +20,7 @@ import belt.model.backup.BackupScope;
 import belt.model.backup.BackupStatus;
 import belt.model.backup.VolumeSnapshot;
 import belt.model.dns.DnsStatus;
+import belt.model.health.BackendChecks;
 import belt.model.health.NodeWarning;
 import belt.model.route.ProxyLabels;
 import belt.model.setting.BackupSettings;
@@ -305,6 +306,7 @@ class HealthMonitorTest {
                 List.of(
                         new NodeWarning.Disk("/", 93),
                         new NodeWarning.Inodes("/data", 99),
+                        BackendChecks.NO_LUA,
                         new NodeWarning.Heap(95),
                         new NodeWarning.Expiry(
                                 NodeWarning.Credential.API_CERTIFICATE, inDays(20))));
@@ -314,6 +316,7 @@ class HealthMonitorTest {
                 90,
                 "started disk-full m1:/",
                 "started disk-full m1:/data",
+                "started proxy-degraded m1",
                 "started manager-memory m1",
                 "started certificate-expiring API m1",
                 "started manager-unreachable m1",

@@ -63,6 +63,7 @@ class ProxyConfigTest {
             """;
 
     private final RoutedCluster world = new RoutedCluster();
+    private String luaCondition = "feature(LUA)";
     private final Map<Integer, Integer> ports = new HashMap<>();
     @TempDir private Path folder;
     private @Nullable Process haproxy;
@@ -114,7 +115,9 @@ class ProxyConfigTest {
         Files.writeString(
                 folder.resolve("haproxy.cfg"),
                 Pattern.compile(" [0-9.]*:(\\d+)")
-                        .matcher(world.configuration() + APPLICATION)
+                        .matcher(
+                                world.configuration().replace("feature(LUA)", luaCondition)
+                                        + APPLICATION)
                         .replaceAll(address ->
                                 " 127.0.0.1:" + port(Integer.parseInt(address.group(1)))));
         Files.writeString(folder.resolve("admission.lua"), world.config(2));
@@ -436,20 +439,14 @@ class ProxyConfigTest {
     }
 
     @Test
-    void refusesAnHaproxyWithoutLua() throws Exception {
-        route("plain", "host=plain.test https=false");
-        world.keepProxy();
-        Path program =
-                Files.writeString(
-                        folder.resolve("haproxy"),
-                        "#!/bin/sh\necho 'Feature list : +EPOLL -LUA +NS'\n");
-        assertThat(program.toFile().setExecutable(true)).isTrue();
-        var builder =
-                new ProcessBuilder(world.proxy().spec().container().command())
-                        .redirectError(folder.resolve("log").toFile());
-        builder.environment().put("PATH", folder + ":/usr/bin:/bin");
-        assertThat(builder.start().waitFor()).isEqualTo(1);
-        assertThat(read("log")).contains("haproxy was built without Lua");
+    void anHaproxyWithoutLuaServesAndReportsIt() throws Exception {
+        luaCondition = "feature(ABSENT)";
+        start(ProxySettings.DEFAULT);
+        assertThat(curl("http://plain.test/")).isEqualTo("127.0.0.1 http 1");
+        Supplier<String> checks = () -> send(ProxyLabels.PROBE_PORT, BackendChecks.REQUEST);
+        Deadline.in(Duration.ofSeconds(30))
+                .await(Duration.ofMillis(100), () -> !checks.get().contains("INI,"));
+        assertThat(BackendChecks.failures(checks.get(), List.of())).contains(BackendChecks.NO_LUA);
     }
 
     @Test

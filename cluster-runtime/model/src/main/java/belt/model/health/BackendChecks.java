@@ -11,6 +11,10 @@ public final class BackendChecks {
     /// The missing `Host` header distinguishes it from a {@link ProbeRequest}.
     public static final String REQUEST = "GET /;csv HTTP/1.0\r\n\r\n";
 
+    /// A check of a closed port, which only an HAProxy without Lua runs. Older nodes report it too, and older leaders ignore it.
+    public static final NodeWarning.Backend NO_LUA =
+            new NodeWarning.Backend(new ServiceId("nolua"), 82, false);
+
     private static final Pattern SERVER = Pattern.compile("(.+)_(\\d{1,5})");
     private static final int NAME = 1;
     private static final int STATUS = 17;

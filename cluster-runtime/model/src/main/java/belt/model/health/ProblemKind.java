@@ -29,7 +29,8 @@ public enum ProblemKind {
     NODE_CLONED,
     BACKUP_DRILL_FAILED,
     VOLUME_RECOVERED,
-    RECOVERY_BLOCKED;
+    RECOVERY_BLOCKED,
+    PROXY_DEGRADED;
 
     /// The name in the API, metrics and alerts, such as `node-down`.
     public String id() {
