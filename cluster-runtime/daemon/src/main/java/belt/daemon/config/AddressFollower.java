@@ -29,7 +29,7 @@ final class AddressFollower {
 
     private final Path file;
 
-    /// By the configured address.
+    /// By the configured address or interface name.
     private Map<String, Seen> known = new HashMap<>();
 
     AddressFollower(Path file) {
@@ -63,6 +63,14 @@ final class AddressFollower {
                         .map(device -> follow(before, device, accepted))
                         .or(() -> Optional.of(before).filter(_ -> !accepted))
                         .ifPresent(now -> next.put(address, now));
+            } else {
+                devices.stream()
+                        .filter(each -> each.name().equals(address))
+                        .flatMap(each ->
+                                each.addresses().stream()
+                                        .map(own -> new Seen(each.name(), each.mac(), own, own)))
+                        .min(Comparator.comparing(seen -> seen.address().contains(":")))
+                        .ifPresent(first -> next.put(address, first));
             }
         }
         if (!next.equals(known)) {

@@ -76,6 +76,10 @@ public final class OwnAddresses {
     private final Interfaces interfaces;
     private final Choice usual;
     private final AddressFollower follower;
+
+    /// `advertise-addr` as written. An interface name also resolves on a copy of the disk, so its card is remembered under that name.
+    private final String written;
+
     private Choice selected;
 
     /// The selected addresses, or their successors.
@@ -85,6 +89,7 @@ public final class OwnAddresses {
 
     public OwnAddresses(DaemonConfig configured, Interfaces interfaces) {
         this.interfaces = interfaces;
+        this.written = configured.advertiseAddress();
         this.configured =
                 configured.withAdvertiseAddress(
                         ofInterface(configured.advertiseAddress(), interfaces));
@@ -105,7 +110,9 @@ public final class OwnAddresses {
     private synchronized boolean follow(boolean accepted) {
         moved =
                 follower.update(
-                        List.of(selected.advertise(), selected.dataPath()),
+                        selected.equals(usual)
+                                ? List.of(selected.advertise(), selected.dataPath(), written)
+                                : List.of(selected.advertise(), selected.dataPath()),
                         interfaces.devices(),
                         accepted);
         Choice before = choice;

@@ -72,6 +72,39 @@ class OwnAddressesTest {
         return new OwnAddresses(config, HOST);
     }
 
+    private OwnAddresses bootOnEth0(String mac, String address) {
+        return new OwnAddresses(
+                config.withAdvertiseAddress("eth0"),
+                new OwnAddresses.Interfaces() {
+                    @Override
+                    public Optional<List<String>> find(String name) {
+                        return Optional.of(List.of(address));
+                    }
+
+                    @Override
+                    public boolean have(String other) {
+                        return address.equals(other);
+                    }
+
+                    @Override
+                    public List<OwnAddresses.Device> devices() {
+                        return List.of(new OwnAddresses.Device("eth0", mac, List.of(address)));
+                    }
+                });
+    }
+
+    @Test
+    void recognizesOtherHardwareBehindAnInterfaceName() {
+        assertThat(bootOnEth0("aa", "10.0.0.5").isOnOtherHardware()).isFalse();
+        assertThat(bootOnEth0("aa", "10.0.0.6").isOnOtherHardware()).isFalse();
+        assertThat(bootOnEth0("bb", "10.0.0.6").isOnOtherHardware()).isFalse();
+        assertThat(bootOnEth0("cc", "10.0.0.7").isOnOtherHardware()).isTrue();
+        OwnAddresses rebooted = bootOnEth0("cc", "10.0.0.7");
+        assertThat(rebooted.isOnOtherHardware()).isTrue();
+        rebooted.acceptHardware();
+        assertThat(bootOnEth0("cc", "10.0.0.7").isOnOtherHardware()).isFalse();
+    }
+
     @ParameterizedTest
     @CsvSource({"198.51.100.7", "unknown.example.com"})
     void refusesADataPathThatNoInterfaceHas(String advertised) {
