@@ -13,6 +13,7 @@ import belt.operations.machines.machine.Quote;
 import belt.operations.machines.node.NodeBundles;
 import belt.operations.membership.MembershipWiring;
 import belt.operations.membership.join.JoinRole;
+import belt.operations.membership.member.NodeReplacement;
 import belt.operations.membership.tracking.OperationRecorder;
 import belt.operations.up.autoscale.GroupChanges;
 import belt.operations.up.autoscale.GroupController;
@@ -315,6 +316,11 @@ public final class UpWiring {
                                 this::controllerProgram,
                                 file,
                                 recovers));
+    }
+
+    public NodeReplacement.Handover controllerHandover() {
+        return new ControllerHandover(
+                this::controllerProgram, access.apis(), membership.nodeChanges(), context.out());
     }
 
     private ControllerProgram controllerProgram() {

@@ -19,6 +19,7 @@ import belt.operations.data.volume.VolumeMove;
 import belt.operations.membership.MembershipWiring;
 import belt.operations.membership.member.NodeReplacement;
 import belt.operations.membership.member.ReplacementChecks;
+import belt.operations.up.UpWiring;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.invocation.RequestProblem;
 import belt.operations.workspace.plan.Phrase;
@@ -114,6 +115,7 @@ final class NodeReplace implements Command {
                                 old.hostname(),
                                 Phrase.note("its tasks move, and it leaves"))
                         .binding(old.id()));
+        NodeReplacement.Handover handover = new UpWiring(clusterContext).controllerHandover();
         return Execution.of(call, changes)
                 .guarded(() -> {
                     guard.show();
@@ -132,7 +134,7 @@ final class NodeReplace implements Command {
                                 old.hostname(),
                                 next,
                                 each -> {
-                                    each.run(old, next, moves, lost, guard.relocation());
+                                    each.run(old, next, moves, lost, guard.relocation(), handover);
                                 }));
     }
 

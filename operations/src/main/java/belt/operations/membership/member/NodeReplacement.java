@@ -28,6 +28,11 @@ import java.util.List;
 /// Puts a machine in the place of a node: it joins with the node's labels and role, then the node's tasks move and the node
 /// leaves. Each step may be repeated, so that a second run finishes an interrupted one, wherever it ended.
 public final class NodeReplacement {
+    /// Prepares a new manager for the duties of the old one, before the tasks move.
+    @FunctionalInterface
+    public interface Handover {
+        void run(NodeSummary old, Machine next) throws InterruptedException;
+    }
 
     private final ClusterState cluster;
     private final Apis apis;
@@ -90,11 +95,12 @@ public final class NodeReplacement {
             Machine next,
             List<VolumeMove> moves,
             RecoveryPlan lost,
-            Relocation agreed)
+            Relocation agreed,
+            Handover handover)
             throws InterruptedException {
         inheritEngine(old, next);
         progress.expect(2);
-        // The new machine has no copy of the autoscaler until belt up installs one.
+        // The new machine has no copy of the autoscaler until the handover.
         NodeSettings place =
                 old.spec()
                         .withoutLabel(GroupLabels.PROGRAM)
@@ -116,6 +122,7 @@ public final class NodeReplacement {
                     recovery.run(lost, requireMember(nodes, next));
                     lost.volumes().forEach(volume -> progress.done(volume, "is on " + next.name()));
                 };
+        RollingOperation.Step handOver = _ -> handover.run(old, next);
         RollingOperation.Step awaitServices = _ -> recovery.awaitServices(lost);
         RollingOperation.run(
                 new Batch(List.of(next)),
@@ -131,6 +138,7 @@ public final class NodeReplacement {
                         promote.onlyIf(old.manager()),
                         _ -> progress.done(next.name(), "is a " + old.roleText()),
                         restore.onlyIf(!lost.groups().isEmpty()),
+                        handOver.onlyIf(old.manager()),
                         _ -> {
                             progress.state(old.hostname(), "moving its tasks");
                             volumeMover.run(moves);
