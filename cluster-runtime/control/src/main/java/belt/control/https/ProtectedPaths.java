@@ -10,7 +10,8 @@ import java.util.stream.Collectors;
 /// Keeps requests for a protected path from passing through another route of the same host.
 ///
 /// Applications disagree about what a path means: `//x/admin` is `/x/admin` to one and `/admin` to another. So the proxy does not
-/// normalize paths. It rejects a path that becomes ambiguous before it has clearly entered or left every protected path.
+/// normalize paths. It rejects a path that becomes ambiguous before it has clearly entered or left a protected path, unless it lacks
+/// the letters to spell that path.
 ///
 /// The expressions repeat only character classes. A repeated group could exhaust PCRE's stack, which HAProxy treats as no match.
 final class ProtectedPaths {
@@ -26,6 +27,10 @@ final class ProtectedPaths {
                     // Unicode spaces, invisible characters, ligatures and full-width forms
                     "%(c2%(85|a0|ad)|e1%9a%80|e2%8[01]|e3%80%80|ef%(ac|b[bcd]))");
 
+    /// What an application might turn into an ASCII letter or digit.
+    private static final String HIDDEN_LETTER =
+            "[^!-~]|%(25|3[0-9]|[46][1-9a-f]|[57][0-9a]|c3%9f|c4%b[01]|c5%bf|e2%8[14]|ef%(ac|b[cd]))";
+
     private static final String AT_SEGMENT_START = "[/+]|%20";
     private static final String AT_SEGMENT_END = "[^a-z0-9._~/-]|[.]+[^a-z0-9.]";
 
@@ -39,20 +44,24 @@ final class ProtectedPaths {
 
     private ProtectedPaths() {}
 
-    /// @param routes the protected routes
+    /// @param all the routes of all hosts
     /// @param hostTest gives the expression that matches a route's host
-    static List<String> frontendRules(List<Route> routes, Function<Route, String> hostTest) {
-        if (routes.isEmpty()) {
-            return List.of();
-        }
+    static List<String> frontendRules(List<Route> all, Function<Route, String> hostTest) {
         var lines = new ArrayList<String>();
+        String reject = "http-request deny deny_status 400 if ";
+        if (all.stream().anyMatch(Route::isProtected)) {
+            lines.add(reject + "{ req.hdr_cnt(host) gt 1 }");
+        }
+        List<Route> routes =
+                all.stream().filter(each -> each.isProtected() && isDivided(each, all)).toList();
+        if (routes.isEmpty()) {
+            return lines;
+        }
         routes.stream()
                 .map(hostTest)
                 .distinct()
                 .forEach(test -> lines.add("acl protected " + test));
         MALFORMED.forEach(test -> lines.add("acl malformed " + test));
-        String reject = "http-request deny deny_status 400 if ";
-        lines.add(reject + "{ req.hdr_cnt(host) gt 1 }");
         lines.add(reject + "protected !{ path,url_dec -m beg / } || protected malformed");
         // Some frameworks prefer these headers to the request's path.
         lines.add("http-request del-header '^x.(original|rewrite).url$' -m reg if protected");
@@ -60,13 +69,31 @@ final class ProtectedPaths {
             if (!route.path().equals("/")) {
                 lines.add(
                         reject
-                                + "{ %s } { path_reg -i '%s' }"
+                                + "{ %s } { path_reg -i '%s' } { path_reg -i '%s' '%s' }"
                                         .formatted(
                                                 hostTest.apply(route),
-                                                spellings(route, ProtectedPaths::ambiguous)));
+                                                spellings(route, ProtectedPaths::ambiguous),
+                                                lettersInOrder(route.path()),
+                                                HIDDEN_LETTER));
             }
         }
         return lines;
+    }
+
+    /// Whether the path can affect which route a request for this route's host takes.
+    private static boolean isDivided(Route route, List<Route> all) {
+        return all.stream()
+                .filter(other -> !other.path().equals("/"))
+                .map(Route::host)
+                .anyMatch(host ->
+                        route.isWildcard()
+                                ? host.endsWith(route.host().substring(1))
+                                : host.equals(route.host()));
+    }
+
+    /// Matches any text that contains the letters and digits of a path in the same order.
+    private static String lettersInOrder(String path) {
+        return "^" + path.replaceAll("%..|[^A-Za-z0-9]", "").replaceAll(".", "[^$0]*$0");
     }
 
     /// Extends the ACL of a protected route to other letter cases, format suffixes such as `.json`, and PHP's front controller.

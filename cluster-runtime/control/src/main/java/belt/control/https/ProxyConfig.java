@@ -157,10 +157,7 @@ record ProxyConfig(
         }
         lines.addAll(
                 ProtectedPaths.frontendRules(
-                        table.entries().stream()
-                                .map(RouteTable.Entry::route)
-                                .filter(Route::isProtected)
-                                .toList(),
+                        table.entries().stream().map(RouteTable.Entry::route).toList(),
                         ProxyConfig::hostTest));
         lines.addAll(routing(tls));
         return section("frontend " + scheme, lines);

@@ -338,6 +338,9 @@ class ProxyConfigTest {
         route(
                 "long",
                 "host=plain.test path=" + longPath + " port=8001 https=false allow=192.0.2.1");
+        route("whole", "host=whole.test port=8001 https=false allow=127.0.0.1");
+        route("private", "host=*.split.test port=8001 https=false allow=192.0.2.1");
+        route("public", "host=a.split.test path=/public port=8001 https=false");
         route("keys", "host=plain.test path=/Admin/keys port=8001 https=false allow=192.0.2.1");
         start(ProxySettings.DEFAULT);
         assertThat(world.configuration()).doesNotContain("$2y$");
@@ -348,6 +351,10 @@ class ProxyConfigTest {
                 .isEqualTo("127.0.0.1 http 1");
         assertThat(curl("-i", "-HHost: plain.test:80/admin?", "http://plain.test/"))
                 .startsWith("HTTP/1.1 400");
+        assertThat(send(80, "GET /dav/.../a%2525 HTTP/1.0\r\nHost: whole.test\r\n\r\n"))
+                .contains(" 200 ");
+        assertThat(send(80, "GET /public/../x HTTP/1.0\r\nHost: a.split.test\r\n\r\n"))
+                .contains(" 400 ");
         assertThat(curl("https://a.shop.test//x/admin")).isEqualTo("127.0.0.1 https 1");
         assertThat(curl("-i", "-uada:other", "http://plain.test/admin")).startsWith("HTTP/1.1 401");
         Map.of(
@@ -361,13 +368,14 @@ class ProxyConfigTest {
                                 "/admin;a/x /;/admin /;%2Fx/admin /;a;%5cx/admin /;\\x/admin /admin%2fx /\\admin /index.ph%70/admin",
                                 "/admin%00 /admin#a /admin%3f /admin%20 /%20admin /ad%0amin /admin\u00a0 /admin::$DATA",
                                 "/x/../admin /./admin /x/%2e%2e/admin /x/..;/admin /x/%252e%252e/admin /x%252f..%252fadmin /x/.%09./admin /x\\..\\admin",
-                                "/admin//keys /admin./keys /admin/%e2%84%aaeys",
+                                "//x/%61dmin //x/ADMIN /;x/adm%C4%B1n /admin//keys /admin./keys /admin/%e2%84%aaeys",
                                 "/x".repeat(20_000) + "/../admin",
                                 longPath + "%20"),
                         403,
                         "/Admin/keys /admin/keys " + longPath,
                         200,
-                        "/ /administrator /admin-help /x/admin /a..b /x;b/c%2fd /%c3%a4 /a%c3%b1o /a%20b /@ada /100%25 /x/http://y /.well-known/x /index.php/x /?a=%zz/../")
+                        "//static/app.css /;jsessionid=0AD1 /%7Eada /+login /i%E2%80%99m-here /_next/%5B...slug%5D.js /@scope%2fname /compare/a...b "
+                                + "/ /administrator /admin-help /x/admin /a..b /x;b/c%2fd /%c3%a4 /a%c3%b1o /a%20b /@ada /100%25 /x/http://y /.well-known/x /index.php/x /?a=%zz/../")
                 .forEach((status, paths) ->
                         assertThat(paths.split(" "))
                                 .allSatisfy(path ->
