@@ -53,6 +53,14 @@ def start_counting() -> None:
     run("nft", "-f", "-", text=COUNTERS)
 
 
+def favor_managers() -> None:
+    """The real machines share one control group. By default, it gets no more CPU time than a single thread of the simulator."""
+    unified = pathlib.Path("/sys/fs/cgroup/cgroup.controllers").exists()
+    setting = pathlib.Path("/sys/fs/cgroup", "belt-local/cpu.weight" if unified else "cpu/belt-local/cpu.shares")
+    setting.parent.mkdir(exist_ok=True)
+    setting.write_text("800" if unified else "8192")
+
+
 def cloud() -> dict:
     return json.loads(run("ip", "netns", "exec", "internet", "curl", "-sSf", f"http://{SERVICES}/digitalocean"))
 

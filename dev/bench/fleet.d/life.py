@@ -7,6 +7,7 @@ import pathlib
 import re
 import sys
 import time
+from collections.abc import Callable
 
 import bed
 import bundles
@@ -32,6 +33,10 @@ STACK = """services:
 """
 
 
+def log_of(step: str) -> pathlib.Path:
+    return pathlib.Path(re.sub(r"\W+", "-", step) + ".log")
+
+
 class Life:
     def __init__(self, managers: int, workers: int) -> None:
         self.managers, self.workers = managers, workers
@@ -43,7 +48,7 @@ class Life:
     def step(self, line: str, *codes: int, name: str = "") -> bed.Measurement:
         """A failure is recorded, so that one run finds all of them."""
         name = name or line
-        log = pathlib.Path(re.sub(r"\W+", "-", name) + ".log")
+        log = log_of(name)
         result = self.results[name] = bed.measure(line, log)
         print(result, name, flush=True)
         if result.code not in codes:
@@ -56,6 +61,13 @@ class Life:
         if not condition:
             self.failures.append(failure)
             print("FAILED:", failure, flush=True)
+
+    def require_output(self, step: str, pattern: str, count: int = 1) -> None:
+        found = len(re.findall(pattern, log_of(step).read_text(errors="replace")))
+        self.require(found == count, f"'{step}' printed /{pattern}/ {found} times instead of {count}")
+
+    def keep_median(self, name: str, step: Callable[[], bed.Measurement]) -> None:
+        self.results[name] = sorted((step() for _ in range(3)), key=lambda each: each.seconds)[1]
 
     def save(self) -> None:
         results = {name: dataclasses.asdict(each) for name, each in self.results.items()}
@@ -83,10 +95,14 @@ class Life:
         result = self.up(name)
         replicas = bed.run("belt", "service", "ls", "--format", "{{.Replicas}}").strip()
         self.require(replicas == f"{self.healthy()}/{self.healthy()}", f"the service has {replicas} tasks after the {name}")
+        service = json.loads(bed.run("belt", "service", "inspect", "site_web"))[0]
+        self.require(service["Spec"]["TaskTemplate"]["ContainerSpec"]["Env"] == [f"RELEASE={self.release}"]
+                     and (self.release == 1 or service["UpdateStatus"]["State"] == "completed"), f"the {name} has not completed")
         return result
 
     def create(self) -> None:
         bed.start_counting()
+        bed.favor_managers()
         bed.run("registry", "hub", "push", "nginx:1")
         print(bed.Measurement.HEADER)
         self.up("up from nothing")
@@ -96,19 +112,24 @@ class Life:
         dead, hanging = range(10, self.workers, 100), range(15, self.workers, 100)
         self.broken = [*dead, *hanging]
         bed.break_workers([f"sim{each}" for each in dead], [f"sim{each}" for each in hanging])
+
+    def await_detection(self) -> None:
         deadline = time.monotonic() + 180
         while bed.node_states()["Down"] < len(self.broken) and time.monotonic() < deadline:
             time.sleep(2)
         self.require_ready("the failures")
 
     def everyday_commands(self) -> list[bed.Measurement]:
-        return [self.deploy("deployment"), self.up("unchanged up"), self.step("doctor", 1)]
+        results = [self.deploy("deployment"), self.up("unchanged up"), self.step("doctor", 1)]
+        self.require_output("doctor", f"between {self.managers + self.healthy()} nodes")
+        self.require_output("doctor", r"\[doctor\.node-silent]")
+        return results
 
     def read_logs(self) -> None:
         result = self.step("service logs --tail 1 site_web", 1, name="service logs")
-        text = pathlib.Path("service-logs.log").read_text()
+        text = log_of("service logs").read_text()
         self.require(len(set(re.findall(r"@(sim\d+) ", text))) == self.healthy(), "the log lacks healthy workers")
-        self.require("nodes are not available: sim" in text, "the log does not name the broken workers")
+        self.require_output("service logs", "nodes are not available: sim")
         self.require(result.requests < self.workers, "reading the log needs a request for each task")
 
     def other_commands(self) -> None:
@@ -118,10 +139,29 @@ class Life:
         self.step("stack deploy -c compose.yaml site", 0, name="stack deploy")
         for line, codes in catalog.measured():
             self.step(line, *codes)
+        for step in ("cert status", "cert verify -p 64"):
+            self.require_output(step, r"sim\d+\tserver\t.*\tgood", self.healthy())
+        self.require(self.results["ssh -p 64 sim* true"].ssh_commands == self.healthy(), "ssh did not reach each healthy worker once")
+
+    def tune(self) -> None:
+        self.step("tune -p 64 --nodes 10000", PARTLY_FAILED, name="tune")
+        self.require_output("tune", f"belt: {len(self.broken)} of ")
+
+    def rotate_keys(self) -> None:
+        ca = pathlib.Path(".belt/site/certs/ca.pem")
+        before = ca.read_text()
+        self.step("cluster rotate-keys -p 64", PARTLY_FAILED, name="rotate-keys")
+        self.require_output("rotate-keys", f"rotated, except on {len(self.broken)} machines")
+        self.require(ca.read_text() != before, "the operator CA is unchanged")
+        self.step("cert verify sim1", 0)
+        self.step("ssh sim1 true", 0)
+        self.require_ready("the rotation")
 
     def upgrade(self) -> None:
         self.step(f"manager upgrade --version {NEXT_VERSION}", 0, name="manager upgrade")
+        self.require_ready("the managers' upgrade")
         self.step(f"upgrade -p 64 --version {NEXT_VERSION}", PARTLY_FAILED, name="upgrade")
+        self.require_output("upgrade", r"manager\d +is up to date", self.managers)
         versions = bed.farm()["versions"]
         self.require(versions == {NEXT_VERSION: self.healthy()}, f"the workers run {versions} after the upgrade")
         self.require_ready("the upgrade")
@@ -134,6 +174,7 @@ class Life:
         print(f"{after['failedStarts']} of {self.workers} workers received the broken daemon")
         self.require(1 <= after["failedStarts"] <= max(1, self.workers // 100), "the broken daemon reached no worker, or more than 1%")
         self.require(after["versions"] == before, f"the workers run {after['versions']} after the failed upgrade")
+        self.require_ready("the failed upgrade")
 
     def halve(self) -> None:
         self.workers //= 2
@@ -152,13 +193,15 @@ def whole(life: Life) -> None:
     life.deploy("first deployment")
     life.deploy("deployment without broken nodes")
     life.break_workers()
+    life.await_detection()
     life.everyday_commands()
+    life.keep_median("unchanged up", lambda: life.up("unchanged up"))
+    life.keep_median("node ls", lambda: life.step("node ls", 0))
     life.other_commands()
-    life.step("tune -p 64 --nodes 10000", PARTLY_FAILED, name="tune")
+    life.tune()
     life.upgrade()
     life.upgrade_to_broken_daemon()
-    life.step("cluster rotate-keys -p 64", PARTLY_FAILED, name="rotate-keys")
-    life.require_ready("the rotation")
+    life.rotate_keys()
     life.halve()
     life.remove()
 
@@ -168,12 +211,12 @@ def quick(life: Life) -> None:
     life.create()
     life.deploy("first deployment")
     life.break_workers()
+    large = life.everyday_commands()  # starts before the managers have noticed the failures
     life.read_logs()
-    large = life.everyday_commands()
     life.upgrade_to_broken_daemon()
     life.halve()
     for before, after in zip(large, life.everyday_commands()):
-        life.require(before.connections <= after.connections + life.workers // 4,
+        life.require(before.connections <= after.connections + 8,
                      f"a command needs {before.connections} connections, but {after.connections} with half the workers")
         life.require(before.ssh_commands == 0, "an everyday command logged in to healthy workers")
     life.remove()

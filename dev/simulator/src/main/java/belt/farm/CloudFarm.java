@@ -11,6 +11,9 @@ import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.OutputStream;
 import java.io.PrintStream;
+import java.lang.foreign.FunctionDescriptor;
+import java.lang.foreign.Linker;
+import java.lang.foreign.ValueLayout;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
@@ -67,6 +70,7 @@ final class CloudFarm implements FarmSshd.Machines {
     public static void main(String[] args) throws Exception {
         System.setProperty("org.slf4j.simpleLogger.defaultLogLevel", "error");
         NativeCrypto.register();
+        enlargeFutexTable();
         var farm =
                 new CloudFarm(
                         Path.of(args[0]),
@@ -83,6 +87,32 @@ final class CloudFarm implements FarmSshd.Machines {
             }
         }
         Runtime.getRuntime().halt(0);
+    }
+
+    /// Since Linux 6.17, a process has a table of waiting threads that is sized for its processors. With thousands of threads, searching it
+    /// dominates the CPU time. Older kernels reject the call.
+    @SuppressWarnings("restricted")
+    private static void enlargeFutexTable() {
+        Linker linker = Linker.nativeLinker();
+        try {
+            linker.downcallHandle(
+                            linker.defaultLookup().findOrThrow("prctl"),
+                            FunctionDescriptor.ofVoid(
+                                    ValueLayout.JAVA_INT,
+                                    ValueLayout.JAVA_LONG,
+                                    ValueLayout.JAVA_LONG,
+                                    ValueLayout.JAVA_LONG,
+                                    ValueLayout.JAVA_LONG),
+                            Linker.Option.firstVariadicArg(1))
+                    .invokeExact(
+                            /* PR_FUTEX_HASH */ 78, /* PR_FUTEX_HASH_SET_SLOTS */
+                            1L,
+                            16_384L,
+                            0L,
+                            0L);
+        } catch (Throwable e) {
+            throw new IllegalStateException(e);
+        }
     }
 
     private void listen() throws IOException, InterruptedException {
