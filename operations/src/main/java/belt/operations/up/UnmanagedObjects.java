@@ -3,6 +3,8 @@ package belt.operations.up;
 import belt.core.NaturalOrder;
 import belt.core.Words;
 import belt.model.Availability;
+import belt.model.NodeOperations;
+import belt.model.NodeSettings;
 import belt.model.group.GroupLabels;
 import belt.model.route.ProxyLabels;
 import belt.operations.applications.stack.Reconciler;
@@ -77,7 +79,12 @@ public final class UnmanagedObjects {
                 && applied.availability().isEmpty()) {
             words.add("availability " + Words.lower(node.availability()));
         }
-        var labels = new LinkedHashMap<>(AppliedNode.visible(node.labels()));
+        var labels =
+                new LinkedHashMap<>(
+                        AppliedNode.visible(
+                                new NodeSettings(node.labels())
+                                        .withOperations(NodeOperations.NONE)
+                                        .toMap()));
         labels.keySet().removeAll(group.labels().keySet());
         labels.keySet().removeAll(applied.labels());
         if (!labels.isEmpty()) {

@@ -159,8 +159,8 @@ final class Mirror {
     /// @param write stores parts, and returns their version
     void push(List<String> managers, ToLongFunction<Map<String, Bytes>> write) {
         folder.noteLocalMachines();
-        List<?> inputs = List.of(managers, folder.sources(), cluster.read(Agreed.FILE));
-        if (inputs.equals(pushed)) {
+        Map<String, String> sources = folder.sources();
+        if (List.of(managers, sources, cluster.read(Agreed.FILE)).equals(pushed)) {
             return;
         }
         Agreed agreed = Agreed.of(cluster);
@@ -187,7 +187,7 @@ final class Mirror {
         if (!mark.equals(agreed.mark())) {
             new Agreed(mark, digests, Map.of()).save(cluster);
         }
-        pushed = inputs;
+        pushed = List.of(managers, sources, cluster.read(Agreed.FILE));
     }
 
     /// No key is ever removed from the mirror, and no retired key is sent. Machines accept the SSH key that the mirror received first,
