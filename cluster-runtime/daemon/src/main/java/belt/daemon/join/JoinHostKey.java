@@ -53,13 +53,17 @@ public final class JoinHostKey {
     }
 
     /// Call after the admission. Does nothing if provisioning over SSH has replaced the key meanwhile.
-    public void activate() throws InterruptedException {
+    ///
+    /// @return false if it must be repeated
+    public boolean activate() throws InterruptedException {
         try {
             if (isShared() && !reported(stateDirectory).isEmpty()) {
                 shell.apply(HostKeyScripts.activate()).output();
             }
+            return true;
         } catch (BeltException e) {
             LOG.error("cannot activate the new SSH host key: {}", e.getMessage());
+            return false;
         }
     }
 

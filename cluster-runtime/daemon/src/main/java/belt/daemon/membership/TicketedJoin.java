@@ -94,8 +94,11 @@ public final class TicketedJoin implements AutoCloseable {
     }
 
     private void finish(JoinOrder wanted) throws InterruptedException {
-        if (wanted.ownHostKey()) {
-            new JoinHostKey(config.stateDir()).activate();
+        // Operators pin the reported key, so they cannot log in until it is active.
+        while (wanted.ownHostKey() && !new JoinHostKey(config.stateDir()).activate()) {
+            if (stopped.await(MAX_INTERVAL.toMillis(), TimeUnit.MILLISECONDS)) {
+                return;
+            }
         }
         JoinOrder.remove(config);
     }
