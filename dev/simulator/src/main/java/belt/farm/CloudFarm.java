@@ -1,6 +1,7 @@
 package belt.farm;
 
 import belt.core.ClusterPorts;
+import belt.core.Deadline;
 import belt.daemon.NativeCrypto;
 import belt.farm.HttpConnection.Request;
 import belt.farm.HttpConnection.Response;
@@ -26,6 +27,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -54,6 +56,9 @@ final class CloudFarm implements FarmSshd.Machines {
     private final Set<SimulatedMachine> powered = ConcurrentHashMap.newKeySet();
     private final AtomicLong commands = new AtomicLong();
     private final PrintStream ip;
+
+    /// The machines share this process's CPU time. If thousands joined at once, their half of each handshake would time out.
+    private final Semaphore joining = new Semaphore(150);
 
     private CloudFarm(Path disks, BundleContents bundles) throws IOException {
         this.disks = disks;
@@ -160,7 +165,21 @@ final class CloudFarm implements FarmSshd.Machines {
         byId.put(words[1], machine);
         byAddress.put(machine.address, machine);
         byAddress.put(machine.publicAddress, machine);
-        powerOn(machine, INSTALLATION, boot::runJoinScript);
+        powerOn(machine, INSTALLATION, each -> join(each, boot));
+    }
+
+    private void join(SimulatedMachine machine, FirstBoot boot) throws Exception {
+        joining.acquire();
+        try {
+            boot.runJoinScript(machine);
+            var _ =
+                    Deadline.in(Duration.ofSeconds(30))
+                            .await(
+                                    Duration.ofMillis(250),
+                                    () -> !machine.disk.exists("/var/lib/belt/join.yaml"));
+        } finally {
+            joining.release();
+        }
     }
 
     private static String decode(String base64) {
