@@ -45,6 +45,20 @@ class JoinHostKeyTest {
     }
 
     @Test
+    void finishesAnInterruptedActivation() throws Exception {
+        Path presented =
+                Files.writeString(
+                        directory.resolve("ssh_host_ed25519_key.pub"), "key belt-first-boot");
+        Files.writeString(JoinHostKey.file(directory), "new");
+        assertThat(key().activate()).isFalse();
+
+        Files.writeString(directory.resolve("belt_host_key.pub"), "new");
+
+        assertThat(key().activate()).isTrue();
+        assertThat(presented).hasContent("new");
+    }
+
+    @Test
     void keepsAKeyThatDidNotComeFromBelt() throws Exception {
         Path presented =
                 Files.writeString(directory.resolve("ssh_host_ed25519_key.pub"), "key root@w1");
