@@ -93,7 +93,9 @@ public record Inventory(
             return List.copyOf(hosts.keySet());
         }
         if (group.equals("ungrouped")) {
-            return hosts.keySet().stream().filter(host -> groupsOf(host).isEmpty()).toList();
+            var ungrouped = new LinkedHashSet<>(hosts.keySet());
+            groups.values().forEach(each -> each.hosts().forEach(ungrouped::remove));
+            return List.copyOf(ungrouped);
         }
         var found = new LinkedHashSet<String>();
         collect(group, found, new LinkedHashSet<>());
@@ -112,9 +114,7 @@ public record Inventory(
     public List<String> groupsOf(String host) {
         var found = new ArrayList<String>();
         for (String group : groups.keySet()) {
-            var members = new LinkedHashSet<String>();
-            collect(group, members, new LinkedHashSet<>());
-            if (members.contains(host)) {
+            if (contains(group, host, new LinkedHashSet<>())) {
                 found.add(group);
             }
         }
@@ -123,6 +123,11 @@ public record Inventory(
                         .thenComparingLong(this::priority)
                         .thenComparing(Comparator.naturalOrder()));
         return found;
+    }
+
+    private boolean contains(String name, String host, Set<String> seen) {
+        Group group = groups.get(name);
+        return group != null && seen.add(name) && (group.hosts().contains(host) || group.children().stream().anyMatch(child -> contains(child, host, seen)));
     }
 
     private long priority(String group) {
