@@ -127,7 +127,11 @@ public record Inventory(
 
     private boolean contains(String name, String host, Set<String> seen) {
         Group group = groups.get(name);
-        return group != null && seen.add(name) && (group.hosts().contains(host) || group.children().stream().anyMatch(child -> contains(child, host, seen)));
+        return group != null
+                && seen.add(name)
+                && (group.hosts().contains(host)
+                        || group.children().stream()
+                                .anyMatch(child -> contains(child, host, seen)));
     }
 
     private long priority(String group) {

@@ -262,7 +262,10 @@ public final class Orchestrator implements ControlLoop {
             if (slots.global()) {
                 Slot slot = slots.slotAt(new SlotKey(0, node.id()));
                 touch(state, slots, slot);
-                if (before != null && after != null) {
+                if (before != null
+                        && after != null
+                        && state.updater.updatesOn(slots, before)
+                                != state.updater.updatesOn(slots, after)) {
                     // a paused node that is active again may have stale tasks
                     touchWhole(state, slots);
                 }

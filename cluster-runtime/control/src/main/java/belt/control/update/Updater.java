@@ -155,11 +155,14 @@ public final class Updater {
     /// Whether the slot still exists: a global service's node may have been drained, paused, or lost a label.
     private boolean open(ServiceSlots slots, Slot slot) {
         Node node = orchestratorState.node(slot.key().node());
-        return !slots.global()
-                || (node != null
-                        && node.spec().availability() == Availability.ACTIVE
-                        && !node.invalid(slots.service().spec().task().runtime())
-                        && orchestratorState.meetsConstraints(slots.service(), node));
+        return !slots.global() || (node != null && updatesOn(slots, node));
+    }
+
+    /// Whether an update of a global service includes this node.
+    public boolean updatesOn(ServiceSlots slots, Node node) {
+        return node.spec().availability() == Availability.ACTIVE
+                && !node.invalid(slots.service().spec().task().runtime())
+                && orchestratorState.meetsConstraints(slots.service(), node);
     }
 
     private void step(ServiceSlots slots, UpdateRun run, SlotKey key) {
