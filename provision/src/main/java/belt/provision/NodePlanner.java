@@ -271,7 +271,9 @@ final class NodePlanner {
             steps.add(new Step.Link(NodePaths.CURRENT, bundle.version()));
         }
         file(NodePaths.CONFIG, config, 0644);
+        int beforeTls = steps.size();
         String tls = tls();
+        boolean keepsTls = steps.size() == beforeTls;
         String unit = "";
         if (systemd) {
             unit =
@@ -283,7 +285,13 @@ final class NodePlanner {
             file(NodePaths.SCOPE_ORDER, renderer.render(new NodeFile.ContainerScope()), 0644);
             exemptFromNeedrestart();
         }
-        startBeltd(Sha256.ofText(bundle.sha256() + config + tls + unit), edited);
+        // The join script starts beltd without certificates, and beltd obtains them itself.
+        String atFirstBoot = Sha256.ofText(bundle.sha256() + config + unit);
+        startBeltd(
+                keepsTls && facts.beltd().applied().equals(atFirstBoot)
+                        ? atFirstBoot
+                        : Sha256.ofText(bundle.sha256() + config + tls + unit),
+                edited);
         if (fallback.isPresent()) {
             if (!steps.contains(beltd.awaitAnswer())) {
                 steps.add(beltd.awaitAnswer());

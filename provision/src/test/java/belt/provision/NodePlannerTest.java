@@ -214,6 +214,19 @@ class NodePlannerTest {
     }
 
     @Test
+    void certificatesThatBeltdObtainedItselfNeedNoRestart() {
+        TestFacts facts =
+                converged(new TestFacts())
+                        .file(NodePaths.TLS_CA, "CA", 0644)
+                        .file(NodePaths.TLS_SERVER, "CERT", 0644)
+                        .file(NodePaths.TLS_KEY, "KEY", 0600);
+        assertThat(plan(facts).steps()).isEmpty();
+
+        tls = _ -> Optional.of(new NodeSpec.TlsMaterial("CA", "NEW", Secret.of("KEY"), ""));
+        assertThat(summaries(plan(facts))).contains("restart beltd under belt's supervisor");
+    }
+
+    @Test
     void aNewCertificateLeavesTheVersionAlone() {
         TestFacts facts = converged(new TestFacts());
         var newer = new NodeBundle(Path.of("beltd.tar.gz"), "cd".repeat(32), "2.0", "x86_64");

@@ -1,5 +1,6 @@
 package belt.farm;
 
+import belt.core.Sha256;
 import belt.core.json.Json;
 import belt.daemon.join.JoinHostKey;
 import java.io.IOException;
@@ -52,6 +53,13 @@ record FirstBoot(Script userData) {
             String line = FarmSshd.publicLine(machine.hostKey);
             disk.write(SimulatedMachine.HOST_KEY, line);
             disk.write(JoinHostKey.file(Path.of("/var/lib/belt")).toString(), line);
+        }
+        if (userData.has("/etc/belt/.applied")) {
+            String inputs =
+                    userData.variable("digest")
+                            + config(machine)
+                            + userData.document(">beltd.service");
+            disk.write("/etc/belt/.applied", Sha256.ofText(inputs) + "\n");
         }
         machine.startBeltd();
     }
