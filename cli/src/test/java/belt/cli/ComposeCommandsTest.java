@@ -98,6 +98,32 @@ class ComposeCommandsTest {
     }
 
     @Test
+    @Tag("full")
+    void aDependencyOnADownNodeDoesNotBlockAnUpdate() throws IOException {
+        run.belt(0, "create", "512mb", "node2", "--bare");
+        TestNode worker = cluster.addWorker();
+        cluster.awaitReady();
+        String file =
+                """
+                db: {image: hello, deploy: {placement: {constraints: [node.role==worker]}}}
+                web: {image: hello, command: %s, depends_on: [db], deploy: {placement: {constraints: [node.role==manager]}}}
+                """;
+        write(file.formatted("first"));
+        compose(0, "up -d");
+        worker.kill();
+        cluster.awaitState(worker, "down");
+        awaitStatus("db", "unknown (its node is down)");
+
+        write(file.formatted("second"));
+        compose(1, "up --wait");
+
+        assertThat(run.err)
+                .contains("shop_web continues without shop_db")
+                .doesNotContain("not deployed");
+        Await.until("web is replaced", () -> tasks("web").size(), count -> count == 2);
+    }
+
+    @Test
     void deploysOnlyTheSelectedServices() throws IOException {
         write(
                 """

@@ -150,6 +150,13 @@ public final class Convergence {
                 });
     }
 
+    /// Whether a service is failing because its node is down.
+    public boolean isNodeDown(String service) throws InterruptedException {
+        ServicePoll poll = poll(List.of(service));
+        return poll.tasksOf(poll.services().getFirst()).verdict(clock.instant()).cause()
+                == ServiceCause.NODE_DOWN;
+    }
+
     /// Waits for the end of a job's present run, also if it has a schedule.
     ///
     /// @throws BeltException as {@link #await}

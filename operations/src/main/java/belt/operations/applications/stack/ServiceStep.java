@@ -232,7 +232,8 @@ public sealed interface ServiceStep extends StackStep {
             try {
                 run.await(dependency, changed);
             } catch (BeltException.OperationFailed | BeltException.StillRunning e) {
-                if (dependency.required()) {
+                if (dependency.required()
+                        && !(e instanceof BeltException.OperationFailed && canSkip(run))) {
                     throw e.withDetail(
                             e.detail().map(detail -> detail + "\n").orElse("")
                                     + "not deployed: "
@@ -246,6 +247,20 @@ public sealed interface ServiceStep extends StackStep {
                                         + ": "
                                         + e.getMessage());
             }
+        }
+
+        /// A plain dependency only orders the start, so the loss of its node does not block updates of existing services. It still blocks
+        /// jobs, which may have only one attempt.
+        private boolean canSkip(StackRun run) throws InterruptedException {
+            return !changed
+                    && (dependency.condition() == Dependency.Condition.SERVICE_STARTED
+                            || dependency.condition() == Dependency.Condition.SERVICE_UP)
+                    && run.isNodeDown(dependency.service())
+                    && run.manager().services().list().stream()
+                            .filter(each -> !each.isJob())
+                            .map(ServiceSummary::name)
+                            .toList()
+                            .containsAll(remaining);
         }
     }
 

@@ -142,6 +142,10 @@ public final class StackRun {
         convergence.await(dependency, changed);
     }
 
+    boolean isNodeDown(String service) throws InterruptedException {
+        return convergence.isNodeDown(service);
+    }
+
     void reassign(Relocation.Reassignment reassignment) throws InterruptedException {
         new ClaimReassigner(apis, out, convergence).run(List.of(reassignment));
     }
