@@ -13,6 +13,7 @@ import belt.operations.access.api.Apis;
 import belt.operations.access.ssh.ClusterSsh;
 import belt.operations.access.ssh.SshBanner;
 import belt.operations.diagnosis.doctor.DropRule.Packet;
+import belt.operations.workspace.cluster.Nodes;
 import belt.operations.workspace.state.ClusterState;
 import belt.provider.Machine;
 import belt.provider.MachineState;
@@ -26,6 +27,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
@@ -60,7 +62,13 @@ public record SilentNodes(ClusterState cluster, ClusterSsh ssh, int apiPort) {
                     asked.stream()
                             .map(each ->
                                     new Fanout.Job<List<Finding>>(
-                                            each.name(), () -> inspect(client, each)))
+                                            each.name(),
+                                            () ->
+                                                    inspect(
+                                                            client,
+                                                            each,
+                                                            Objects.requireNonNull(
+                                                                    problems.get(each)))))
                             .toList();
             for (Outcome<List<Finding>> outcome : new Fanout(jobs.size()).run(jobs)) {
                 if (outcome instanceof Outcome.Done<List<Finding>>(var node, var some)
@@ -76,8 +84,22 @@ public record SilentNodes(ClusterState cluster, ClusterSsh ssh, int apiPort) {
     }
 
     /// A manager with a full disk does not start; a beltd that listens is behind a firewall.
-    private List<Finding> inspect(SshClient client, Machine machine) throws InterruptedException {
-        SshBanner.require(machine);
+    private List<Finding> inspect(SshClient client, Machine machine, BeltException problem)
+            throws InterruptedException {
+        try {
+            SshBanner.require(machine);
+        } catch (BeltException.Unreachable e) {
+            return List.of(
+                    new Finding(
+                            Cause.NODE_SILENT,
+                            List.of(machine.name()),
+                            List.of(
+                                    machine.name() + ": " + problem.getMessage(),
+                                    String.valueOf(e.getMessage())),
+                            e.code() == SshProblem.NO_ANSWER && !Nodes.isExternal(machine)
+                                    ? "belt start NODE"
+                                    : "belt help doctor.node-silent"));
+        }
         try (SshSession session = client.connect(ClusterSsh.target(machine))) {
             String state =
                     session.run(
