@@ -10,7 +10,9 @@ import belt.cli.output.Result;
 import belt.client.ClusterClient;
 import belt.client.NodeSummary;
 import belt.core.BeltException;
+import belt.core.Durations;
 import belt.operations.data.DataWiring;
+import belt.operations.data.volume.BackupHealth;
 import belt.operations.data.volume.BackupJob;
 import belt.operations.data.volume.ClaimedVolume;
 import belt.operations.data.volume.SnapshotChoice;
@@ -21,6 +23,8 @@ import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.invocation.Risk;
 import belt.operations.workspace.plan.Phrase;
 import belt.operations.workspace.plan.PlannedChange;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -109,7 +113,11 @@ final class RestoreCommand implements Command {
         return Execution.of(call, Stream.concat(plan.stream(), Stream.concat(lost, moved)).toList())
                 .guarded(() ->
                         restore.findLoss()
-                                .ifPresent(loss -> call.risks().accept(loss, Risk.DATA_LOSS)))
+                                .ifPresent(loss ->
+                                        call.risks()
+                                                .accept(
+                                                        loss + lastBackup(call, manager, job),
+                                                        Risk.DATA_LOSS)))
                 .run(() -> {
                     try (var _ = call.interrupts().during(call.again())) {
                         restore.run(request)
@@ -120,6 +128,29 @@ final class RestoreCommand implements Command {
                                                         name));
                     }
                 });
+    }
+
+    /// Uses the managers' record, because reading the repository would start a task.
+    private String lastBackup(Call call, ClusterClient manager, BackupJob job) {
+        if (!call.get(snapshot).startsWith(SnapshotChoice.LATEST)) {
+            return "";
+        }
+        Instant now = call.io().clock().instant();
+        List<ClaimedVolume> volume =
+                ClaimedVolume.list(manager).stream()
+                        .filter(each -> each.name().equals(job.volume()))
+                        .toList();
+        return Optional.ofNullable(BackupHealth.of(manager, volume, now).get(job.volume()))
+                .flatMap(BackupHealth::time)
+                .map(time ->
+                        "; the last recorded backup of %s was made at %s (%s ago)"
+                                .formatted(
+                                        job.volume(),
+                                        time,
+                                        Durations.text(
+                                                Duration.between(
+                                                        time, now.isBefore(time) ? time : now))))
+                .orElse("");
     }
 
     private static NodeSummary presentNode(ClusterClient manager, String name) {
