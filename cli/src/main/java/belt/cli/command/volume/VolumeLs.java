@@ -87,7 +87,9 @@ final class VolumeLs implements Command {
             String notice =
                     confirmed == null
                             ? "%s last reported a replaced copy of %s; belt could not confirm that the copy still exists"
-                            : "%s keeps a replaced copy of %s until you remove it with docker volume rm; to use it again: belt volume move --no-copy %2$s %1$s";
+                            : "%s keeps a replaced copy of %s; to use it again: belt volume move --no-copy %2$s %1$s;"
+                                    + " to remove it and its stopped containers, run on %1$s:"
+                                    + " docker ps -aq -f volume=%2$s | xargs -r docker rm && docker volume rm %2$s";
             replaced(
                             confirmed == null
                                     ? reports.getOrDefault(node.id(), NodeVolumes.NONE)
