@@ -15,6 +15,8 @@ import belt.model.ServiceSpec;
 import belt.model.VolumeIdentity;
 import belt.model.VolumeWriter;
 import belt.model.VolumeWriters;
+import belt.operations.applications.relocation.Forecast;
+import belt.operations.applications.relocation.Relocation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -288,6 +290,36 @@ class DefaultClaimsTest {
     }
 
     @Test
+    void deletingAMachineNamesAllOfItsData() {
+        joinHolder(
+                "holder",
+                new NodeVolumes(
+                        List.of(
+                                new LocalVolume("claimed", false, null, false),
+                                new LocalVolume("data", false, VolumeIdentity.create(), true),
+                                new LocalVolume("empty", true, null, false),
+                                new LocalVolume("own", false, null, false)),
+                        List.of("moved")));
+        var holder = nodes.api().nodes().require("holder");
+        nodes.api()
+                .volumes()
+                .putClaims(
+                        List.of(
+                                new ClaimChange(
+                                        "claimed", 0, new NodeId(holder.id()), false, null, true)));
+
+        Relocation deletion = Forecast.of(nodes.api()).delete(List.of(holder)).result();
+
+        assertThat(deletion.findLoss())
+                .contains(
+                        "data is lost: volume claimed on holder, a replaced copy of volume data on holder,"
+                                + " volume own on holder, a retained copy of volume moved on holder");
+        assertThat(deletion.alternatives()).containsExactly("belt volume move claimed NODE");
+        assertThat(Forecast.of(nodes.api()).remove(List.of(holder)).result().findLoss())
+                .contains("data stays behind: volume claimed on holder");
+    }
+
+    @Test
     void aRestoreNamesTheVolumeThatItWouldReplaceOnItsTarget() throws IOException {
         deploy(
                 0,
@@ -407,7 +439,10 @@ class DefaultClaimsTest {
     }
 
     private AtomicReference<@Nullable NodeVolumes> joinHolder(String name, LocalVolume copy) {
-        var held = new NodeVolumes(List.of(copy), List.of());
+        return joinHolder(name, new NodeVolumes(List.of(copy), List.of()));
+    }
+
+    private AtomicReference<@Nullable NodeVolumes> joinHolder(String name, NodeVolumes held) {
         TestNode holder = nodes.machine(name);
         var disk = new AtomicReference<@Nullable NodeVolumes>(held);
         holder.machine()

@@ -73,7 +73,8 @@ class RelocationTest {
     private static void assertAsks(HostedCluster cluster, String line, String node) {
         cluster.gate().reset();
         BeltRun plan = cluster.belt(line + " --plan");
-        assertThat(plan.out).as(line).contains("~ volume shop_data  stays behind on " + node);
+        String effect = line.startsWith("rm ") ? "is lost with " : "stays behind on ";
+        assertThat(plan.out).as(line).contains("~ volume shop_data  " + effect + node);
         assertThat(plan.err).as(line).contains("requires accepting the risk data-loss");
         assertThat(cluster.belt(10, line).err)
                 .contains("volume shop_data", "data-loss was not accepted");

@@ -71,7 +71,7 @@ record RiskForecast(
         }
         Managers managers = search.all();
         return new UpRisks(
-                outages.apply(managers, removed).ofRemoval(), managers.lossWithout(removed));
+                outages.apply(managers, removed).ofDeletion(), managers.lossWithout(removed));
     }
 
     private void changeNodes(
@@ -113,7 +113,7 @@ record RiskForecast(
                 forecast.change(node, spec);
             }
         }
-        forecast.remove(nodes.all().stream().filter(node -> removed.contains(node.id())).toList());
+        forecast.delete(nodes.all().stream().filter(node -> removed.contains(node.id())).toList());
         if (!forecast.mayEvict()) {
             return;
         }

@@ -162,7 +162,7 @@ final class Rm implements Command {
         var guard =
                 new RelocationGuard(
                         call,
-                        new MembershipWiring(clusterContext).outage(managers, names).ofRemoval());
+                        new MembershipWiring(clusterContext).outage(managers, names).ofDeletion());
         guard.show();
         confirm(call, call.cluster().name(), chosen, whole);
         List<String> existing =

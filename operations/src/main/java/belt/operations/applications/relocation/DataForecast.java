@@ -2,16 +2,19 @@ package belt.operations.applications.relocation;
 
 import belt.client.ClaimSummary;
 import belt.client.ClusterClient;
+import belt.client.NodeSummary;
 import belt.model.LocalVolume;
 import belt.model.NodeVolumes;
 import belt.model.ProjectMount;
 import belt.model.VolumeIdentity;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// Collects the data that stays behind in a {@link Forecast}.
@@ -33,6 +36,35 @@ final class DataForecast {
         return List.copyOf(data);
     }
 
+    /// Describes the disk of a deleted machine. Call it after all tasks have left the node.
+    Relocation.DeletedDisk describeDisk(NodeSummary deleted) {
+        var node = PlannedNode.of(deleted);
+        Set<String> named =
+                data.stream()
+                        .filter(each -> each.node().equals(node.name()))
+                        .map(each -> each.mount().source())
+                        .collect(Collectors.toSet());
+        NodeVolumes report = report(node);
+        var other = new ArrayList<String>();
+        for (LocalVolume volume : report.volumes()) {
+            if (!volume.empty()
+                    && !volume.hasOnlyShippedFiles()
+                    && !named.contains(volume.name())) {
+                other.add(
+                        (volume.superseded() ? "a replaced copy of volume " : "volume ")
+                                + volume.name());
+            }
+        }
+        List<String> paths = report.paths().stream().filter(path -> !named.contains(path)).toList();
+        other.addAll(new NodeVolumes(List.of(), report.retained(), paths).describeData());
+        return new Relocation.DeletedDisk(
+                node.name(),
+                deleted.ready()
+                        ? claims.on(node).stream().map(ClaimSummary::volume).toList()
+                        : List.of(),
+                other);
+    }
+
     void leave(LocalMount mount, String service, PlannedNode node) {
         data.add(new Relocation.Data(mount, service, node.name()));
     }
@@ -43,8 +75,21 @@ final class DataForecast {
             task.mounts(service.name(), node.name())
                     .filter(mount ->
                             !recreated.contains(mount.source()) && !isMoved(mount, service, node))
-                    .forEach(mount -> leave(mount, service.name(), node));
+                    .map(mount ->
+                            new Relocation.Data(
+                                    mount,
+                                    service.name(),
+                                    node.name(),
+                                    isClaimedElsewhere(mount, service, node)))
+                    .forEach(data::add);
         }
+    }
+
+    private boolean isClaimedElsewhere(LocalMount mount, PlannedService service, PlannedNode node) {
+        return claims.find(mount.source())
+                .filter(claim ->
+                        claim.holds(service.present()) && !claim.nodeId().equals(node.key()))
+                .isPresent();
     }
 
     /// A node that leaves also takes along what ended tasks have written, and the data of services that can only have run there.

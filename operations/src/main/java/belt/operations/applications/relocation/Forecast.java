@@ -7,6 +7,7 @@ import belt.model.NodeSpec;
 import belt.model.ServiceSpec;
 import belt.model.ServiceVolumes;
 import belt.model.placement.HostFacts;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
@@ -29,6 +30,7 @@ public final class Forecast {
     private final DataForecast data;
     private final ClaimPolicy claimPolicy;
     private final TaskForecast evictions;
+    private final List<NodeSummary> deleted = new ArrayList<>();
     private boolean reassignsClaims;
 
     /// The drained nodes that become active again before the command ends.
@@ -119,6 +121,12 @@ public final class Forecast {
         return this;
     }
 
+    /// Nodes leave the cluster, and their machines are deleted.
+    public Forecast delete(Collection<NodeSummary> those) {
+        deleted.addAll(those);
+        return remove(those);
+    }
+
     /// A node gets another spec.
     public Forecast change(NodeSummary node, NodeSpec spec) {
         if (nodes.put(node, spec)) {
@@ -172,6 +180,7 @@ public final class Forecast {
                 evictions.result(),
                 claimPolicy.reassignments(),
                 claimPolicy.conflicts(),
+                deleted.stream().map(data::describeDisk).toList(),
                 "");
     }
 

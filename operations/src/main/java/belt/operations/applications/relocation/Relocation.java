@@ -7,6 +7,7 @@ import belt.operations.applications.service.ServiceProblem;
 import belt.operations.workspace.invocation.Risks;
 import belt.operations.workspace.plan.Phrase;
 import belt.operations.workspace.plan.PlannedChange;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -21,16 +22,18 @@ import java.util.stream.Stream;
 /// @param stranded services whose tasks have no other place
 /// @param reassignments default claims that go to another node without their data
 /// @param conflicts new specs that exclude the node of a claim
+/// @param disks those of the machines that are deleted
 /// @param doubt why none of this is known; empty if it is
 public record Relocation(
         List<Data> data,
         List<Stranded> stranded,
         List<Reassignment> reassignments,
         List<Conflict> conflicts,
+        List<DeletedDisk> disks,
         String doubt) {
     /// No task is concerned.
     public static final Relocation NONE =
-            new Relocation(List.of(), List.of(), List.of(), List.of(), "");
+            new Relocation(List.of(), List.of(), List.of(), List.of(), List.of(), "");
 
     /// Why a task that stays with its volumes has no other place.
     static final String CLAIMED = "its volumes are claimed there";
@@ -69,24 +72,38 @@ public record Relocation(
         }
     }
 
+    /// The disk of a machine that is deleted.
+    ///
+    /// @param movable the claimed volumes that can still be moved to another node
+    /// @param otherData descriptions of what the node last reported in addition to its {@link Data}
+    public record DeletedDisk(String node, List<String> movable, List<String> otherData) {}
+
     /// Data that a service has on a node and will not have elsewhere.
     ///
     /// @param service empty for a claimed volume that none uses
-    public record Data(LocalMount mount, String service, String node) {
-        private PlannedChange planned(boolean stops) {
+    /// @param replaced whether the service's volume is already claimed on another node
+    public record Data(LocalMount mount, String service, String node, boolean replaced) {
+        public Data(LocalMount mount, String service, String node) {
+            this(mount, service, node, false);
+        }
+
+        /// The wordings share their IDs so that saved plans still apply.
+        private PlannedChange planned(boolean stops, boolean deleted) {
             Phrase effect =
                     stops
                             ? Phrase.of("data.service-stops", ": service {0} stops", service)
                             : Phrase.of(
                                     "data.service-continues",
-                                    ": service {0} continues without its content",
+                                    replaced
+                                            ? ": service {0} already uses another copy"
+                                            : ": service {0} continues without its content",
                                     service);
             return PlannedChange.update(
                     mount.type(),
                     mount.source(),
                     Phrase.of(
                             "data.stays",
-                            "stays behind on {0}{1}",
+                            deleted ? "is lost with {0}{1}" : "stays behind on {0}{1}",
                             node,
                             effect.when(!service.isEmpty())));
         }
@@ -101,7 +118,11 @@ public record Relocation(
         }
 
         private String text() {
-            return mount.text() + (service.isEmpty() ? "" : " of " + service) + " on " + node;
+            return (replaced ? "a replaced copy of " : "")
+                    + mount.text()
+                    + (service.isEmpty() ? "" : " of " + service)
+                    + " on "
+                    + node;
         }
     }
 
@@ -155,11 +176,13 @@ public record Relocation(
         stranded = List.copyOf(stranded);
         reassignments = List.copyOf(reassignments);
         conflicts = List.copyOf(conflicts);
+        disks = List.copyOf(disks);
     }
 
     /// For nodes of which no manager can tell.
     public static Relocation unknown(Collection<String> nodes, String why) {
         return new Relocation(
+                List.of(),
                 List.of(),
                 List.of(),
                 List.of(),
@@ -180,7 +203,7 @@ public record Relocation(
         return Stream.concat(
                         data.stream()
                                 .sorted(Comparator.comparing(Data::sortKey, NaturalOrder.INSTANCE))
-                                .map(each -> each.planned(isStranded(each))),
+                                .map(each -> each.planned(isStranded(each), isDeleted(each))),
                         stranded.stream().map(Stranded::planned).sorted(order))
                 .toList();
     }
@@ -191,13 +214,47 @@ public record Relocation(
                         tasks.service().equals(left.service()) && tasks.node().equals(left.node()));
     }
 
-    /// What the risk `data-loss` is asked for; empty if no data stays behind.
+    private boolean isDeleted(Data left) {
+        return disks.stream().anyMatch(disk -> disk.node().equals(left.node()));
+    }
+
+    /// The commands that move claimed volumes to safety before the change.
+    public List<String> alternatives() {
+        Set<String> reassigned =
+                reassignments.stream()
+                        .flatMap(each -> each.volumes().stream())
+                        .collect(Collectors.toSet());
+        return Stream.concat(
+                        reassignments.stream()
+                                .filter(each -> each.from().ready())
+                                .map(Reassignment::alternative),
+                        disks.stream()
+                                .flatMap(disk -> disk.movable().stream())
+                                .filter(volume -> !reassigned.contains(volume))
+                                .map(volume -> "belt volume move " + volume + " NODE"))
+                .distinct()
+                .toList();
+    }
+
+    /// What the risk `data-loss` is asked for; empty if no data is lost or stays behind.
     public Optional<String> findLoss() {
-        if (data.isEmpty()) {
+        var lost = new ArrayList<String>();
+        var left = new ArrayList<String>();
+        data.forEach(each -> (isDeleted(each) ? lost : left).add(each.text()));
+        for (DeletedDisk disk : disks) {
+            disk.otherData().forEach(each -> lost.add(each + " on " + disk.node()));
+        }
+        var losses = new ArrayList<String>();
+        if (!lost.isEmpty()) {
+            losses.add("data is lost: " + Risks.named(lost));
+        }
+        if (!left.isEmpty()) {
+            losses.add("data stays behind: " + Risks.named(left));
+        }
+        if (losses.isEmpty()) {
             return doubt.isEmpty() ? Optional.empty() : Optional.of("data may stay behind");
         }
-        return Optional.of(
-                "data stays behind: " + Risks.named(data.stream().map(Data::text).toList()));
+        return Optional.of(String.join("; ", losses));
     }
 
     /// Why a command that waits until tasks run elsewhere must not begin.
@@ -228,6 +285,7 @@ public record Relocation(
                 stranded,
                 reassignments,
                 conflicts,
+                disks,
                 doubt);
     }
 }

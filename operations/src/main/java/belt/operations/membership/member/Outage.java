@@ -48,6 +48,11 @@ public final class Outage {
         return forecast(each -> each.remove(managers.nodesOf(machines)));
     }
 
+    /// They are deleted with their disks.
+    public Relocation ofDeletion() throws InterruptedException {
+        return forecast(each -> each.delete(managers.nodesOf(machines)));
+    }
+
     private Relocation forecast(UnaryOperator<Forecast> change) throws InterruptedException {
         List<String> unknown = machines.stream().filter(managers.members()::contains).toList();
         if (!unknown.isEmpty()) {

@@ -30,6 +30,26 @@ class RelocationPlanTest {
                 .isNotEqualTo(inputs(Relocation.CLAIMED, List.of()));
     }
 
+    @Test
+    void describesAReplacedCopyOnADeletedDiskWithoutInvalidatingSavedPlans() {
+        var relocation =
+                new Relocation(
+                        List.of(new Data(FILES, "web", "n1", true)),
+                        List.of(),
+                        List.of(),
+                        List.of(),
+                        List.of(new Relocation.DeletedDisk("n1", List.of(), List.of())),
+                        "");
+        PlannedChange saved =
+                planned(List.of(new Data(FILES, "web", "n1")), "no room", List.of()).getFirst();
+
+        assertThat(PlannedChange.lines(relocation.planned()))
+                .containsExactly(
+                        "~ volume files  is lost with n1: service web already uses another copy");
+        assertThat(relocation.planned().getFirst().detail().data())
+                .isEqualTo(saved.detail().data());
+    }
+
     private static List<String> inputs(String reason, List<LocalMount> mounts) {
         return planned(List.of(), reason, mounts).getFirst().inputs().stream()
                 .map(Secret::reveal)
@@ -39,6 +59,6 @@ class RelocationPlanTest {
     private static List<PlannedChange> planned(
             List<Data> data, String reason, List<LocalMount> mounts) {
         var db = new Stranded("db", "n1", List.of("db.1"), reason, false, mounts);
-        return new Relocation(data, List.of(db), List.of(), List.of(), "").planned();
+        return new Relocation(data, List.of(db), List.of(), List.of(), List.of(), "").planned();
     }
 }

@@ -118,7 +118,7 @@ final class Rm implements Command {
                             call,
                             new MembershipWiring(clusterContext)
                                     .outage(managers, names)
-                                    .ofRemoval());
+                                    .ofDeletion());
             guard.show();
             return Optional.of(guard).filter(_ -> managers.lossWithout(names).isEmpty());
         }
