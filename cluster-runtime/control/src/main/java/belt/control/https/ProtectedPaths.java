@@ -93,7 +93,7 @@ final class ProtectedPaths {
 
     /// Matches any text that contains the letters and digits of a path in the same order.
     private static String lettersInOrder(String path) {
-        return "^" + path.replaceAll("%..|[^A-Za-z0-9]", "").replaceAll(".", "[^$0]*$0");
+        return "^" + path.replaceAll("%..|[^A-Za-z0-9]", "").replaceAll("\\w", "[^$0]*$0");
     }
 
     /// Extends the ACL of a protected route to other letter cases, format suffixes such as `.json`, and PHP's front controller.
