@@ -169,8 +169,18 @@ final class S3Repository {
             if (conditional) {
                 request.header("If-None-Match", "*");
             }
-            HttpResponse<byte[]> response =
-                    http.send(request.build(), HttpResponse.BodyHandlers.ofByteArray());
+            HttpResponse<byte[]> response;
+            try {
+                response = http.send(request.build(), HttpResponse.BodyHandlers.ofByteArray());
+            } catch (IOException e) {
+                throw new BackupFailure(
+                        "creating the repository failed: %s %s received no complete response from the storage service: %s"
+                                .formatted(
+                                        method,
+                                        bucket + path,
+                                        Objects.requireNonNullElse(
+                                                e.getMessage(), e.getClass().getSimpleName())));
+            }
             int status = response.statusCode();
             if (attempt == ATTEMPTS
                     || !(status == 500 || status == 503 || (status == 409 && conditional))) {
