@@ -89,6 +89,7 @@ public final class Hosting {
                         "named.conf"));
     }
 
+    /// SeaweedFS keeps sockets with fixed names in `/tmp`, so each bed gives it a private one.
     private static Daemon startStorage(Namespace namespace, Path directory)
             throws IOException, InterruptedException {
         Path data = Files.createDirectory(directory.resolve("s3"));
@@ -103,8 +104,11 @@ public final class Hosting {
                 S3_PORT,
                 directory.resolve("s3.log"),
                 List.of(
-                        "env",
-                        "-C",
+                        "unshare",
+                        "--mount",
+                        "sh",
+                        "-c",
+                        "mount --bind \"$0\" /tmp && cd /tmp && exec \"$@\"",
                         data.toString(),
                         SEAWEEDFS.toString(),
                         "server",
@@ -117,7 +121,7 @@ public final class Hosting {
                         "-s3.port=" + S3_PORT,
                         "-s3.port.iceberg=0",
                         "-s3.config=s3.json",
-                        "-dir=" + data));
+                        "-dir=/tmp"));
     }
 
     void close() throws InterruptedException {
