@@ -18,6 +18,8 @@ record SiteScenarios(SiteCluster site, SiteTraffic traffic, SoftAssertions softl
 
     private static final Duration STEADY = Duration.ofSeconds(15);
 
+    private record PowerCut(String node, Instant time, boolean database) {}
+
     /// The only snapshot that is not scheduled, so that even the first recovery has orders to restore.
     void backUpFirstOrders() throws InterruptedException {
         traffic.awaitAddresses(5);
@@ -36,8 +38,7 @@ record SiteScenarios(SiteCluster site, SiteTraffic traffic, SoftAssertions softl
                             .findFirst()
                             .orElseThrow();
             remaining.remove(node);
-            cutPower(node);
-            restorePower(node);
+            restorePower(cutPower(node));
         }
     }
 
@@ -46,11 +47,10 @@ record SiteScenarios(SiteCluster site, SiteTraffic traffic, SoftAssertions softl
         String node = site.nodesRunning("shop_db").getFirst();
         awaitBackupOn(List.of());
         awaitBackupOn(List.of(node));
-        cutPower(node);
-        Instant recovered = Instant.now();
+        PowerCut cut = cutPower(node);
         awaitBackupOn(site.nodesRunning("shop_db"));
-        Operator.await("a new snapshot", this::lastSnapshot, recovered.minus(STEADY)::isBefore);
-        restorePower(node);
+        Operator.await("a new snapshot", this::lastSnapshot, cut.time()::isBefore);
+        restorePower(cut);
     }
 
     private void awaitBackupOn(List<String> nodes) throws InterruptedException {
@@ -58,7 +58,7 @@ record SiteScenarios(SiteCluster site, SiteTraffic traffic, SoftAssertions softl
                 "the nodes with a backup task", () -> site.nodesRunning("shop_data-backup"), nodes);
     }
 
-    void cutPower(String node) throws InterruptedException {
+    private PowerCut cutPower(String node) throws InterruptedException {
         boolean database = site.nodesRunning("shop_db").contains(node);
         Instant snapshot = database ? lastSnapshot() : Instant.MIN;
         report("%s loses power".formatted(describe(node)));
@@ -68,7 +68,6 @@ record SiteScenarios(SiteCluster site, SiteTraffic traffic, SoftAssertions softl
         Instant down = Instant.now();
         report("down after %d s".formatted(seconds(cut, down)));
         Instant writable = traffic.awaitOrderAfter(down);
-        checkOutage(node, cut);
         if (database) {
             Instant stated = awaitLossAlert(node);
             List<Instant> lost = traffic.takeLostOrders();
@@ -86,14 +85,18 @@ record SiteScenarios(SiteCluster site, SiteTraffic traffic, SoftAssertions softl
             softly.assertThat(lost)
                     .as("orders lost with %s, after %s", node, stated)
                     .allMatch(stated::isBefore);
+            softly.assertThat(traffic.orderCount()).as("restored orders").isPositive();
         }
+        return new PowerCut(node, cut, database);
     }
 
-    private void restorePower(String node) throws InterruptedException {
+    private void restorePower(PowerCut cut) throws InterruptedException {
+        String node = cut.node();
+        checkOutage(node, cut.time());
         Instant restored = Instant.now();
         site.setPower(node, true);
         checkNothingLost("the return of " + node, restored);
-        if (site.alerts().contains("on the disk of " + node)) {
+        if (cut.database()) {
             softly.assertThat(
                             site.bed()
                                     .findRoot(site.machine(node).id())
@@ -154,7 +157,7 @@ record SiteScenarios(SiteCluster site, SiteTraffic traffic, SoftAssertions softl
     void replace(String node) throws InterruptedException {
         report("%s is replaced".formatted(describe(node)));
         Instant started = Instant.now();
-        System.out.println(
+        String output =
                 site.sh()
                         .ok(
                                 """
@@ -165,7 +168,9 @@ record SiteScenarios(SiteCluster site, SiteTraffic traffic, SoftAssertions softl
                                 sed -i 's/name: %1$s/name: new-%1$s/' belt.yaml
                                 belt up -y
                                 """
-                                        .formatted(node)));
+                                        .formatted(node));
+        System.out.println(output);
+        softly.assertThat(output).doesNotContain("cannot run the autoscaler");
         checkNothingLost("the replacement of " + node, started);
     }
 
