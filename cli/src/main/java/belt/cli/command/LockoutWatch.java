@@ -66,10 +66,14 @@ public final class LockoutWatch implements Connections.Kept {
     private void watch() {
         try {
             Set<String> checked = Set.of();
+            Optional<ClusterState> state = Optional.empty();
             for (Duration wait = DELAY;
                     !ended.await(wait.toMillis(), TimeUnit.MILLISECONDS);
                     wait = INTERVAL) {
-                Optional<ClusterState> state = call.workspace().findCurrent(cluster);
+                Optional<ClusterState> current = call.workspace().findCurrent(cluster);
+                if (!current.map(ClusterState::folder).equals(state.map(ClusterState::folder))) {
+                    state = current; // the same object parses an unchanged inventory only once
+                }
                 Set<String> running =
                         state.stream()
                                 .flatMap(each -> each.inventory().read().machines().stream())

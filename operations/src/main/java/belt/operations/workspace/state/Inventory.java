@@ -30,10 +30,10 @@ public final class Inventory {
     private final StateFormat format;
     private final Access access;
 
-    /// The last result of {@link #read}, which is reused while the file has the same content. A command opens its cluster several times.
-    private static volatile @Nullable Parsed parsed;
+    /// The last result of {@link #read}, which is reused while the file has the same content.
+    private volatile @Nullable Parsed parsed;
 
-    private record Parsed(List<?> source, Reading reading) {}
+    private record Parsed(ByteBuffer content, Reading reading) {}
 
     Inventory(Path file, Access access) {
         this(file, StateFormat.FIRST, access);
@@ -96,9 +96,8 @@ public final class Inventory {
     public Reading read() {
         byte[] bytes = StateFiles.readBytes(file).orElse(new byte[0]);
         Parsed last = parsed;
-        List<?> source = List.of(file, access, format.current(), ByteBuffer.wrap(bytes));
-        if (last == null || !last.source().equals(source)) {
-            last = new Parsed(source, parse(bytes));
+        if (last == null || !last.content().equals(ByteBuffer.wrap(bytes))) {
+            last = new Parsed(ByteBuffer.wrap(bytes), parse(bytes));
             parsed = last;
         }
         return last.reading();
