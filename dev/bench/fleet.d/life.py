@@ -122,7 +122,8 @@ class Life:
     def everyday_commands(self) -> list[bed.Measurement]:
         results = [self.deploy("deployment"), self.up("unchanged up"), self.step("doctor", 1)]
         self.require_output("doctor", f"between {self.managers + self.healthy()} nodes")
-        self.require_output("doctor", r"\[doctor\.node-silent]")
+        findings = set(re.findall(r"\[doctor\.([\w-]+)]", log_of("doctor").read_text()))
+        self.require(findings == {"node-silent"}, f"doctor found {findings}")
         return results
 
     def read_logs(self) -> None:
