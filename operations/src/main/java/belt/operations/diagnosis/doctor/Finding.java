@@ -1,5 +1,6 @@
 package belt.operations.diagnosis.doctor;
 
+import belt.core.NameRanges;
 import belt.core.ShellWords;
 import java.util.Collection;
 import java.util.List;
@@ -87,9 +88,12 @@ public record Finding(
                             .collect(Collectors.joining("; "));
             return new Finding(cause, nodes, evidence, each);
         }
+        String all =
+                nodes.size() > NameRanges.MAX_LISTED
+                        ? ShellWords.quote(NameRanges.of(nodes))
+                        : String.join(" ", nodes);
         // a command for one machine names the first
-        String names =
-                template.matches("belt (ssh|logs) .*") ? nodes.getFirst() : String.join(" ", nodes);
+        String names = template.matches("belt (ssh|logs) .*") ? nodes.getFirst() : all;
         return new Finding(cause, nodes, evidence, template.replace("NODE", names));
     }
 }
