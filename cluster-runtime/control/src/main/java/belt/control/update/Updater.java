@@ -179,7 +179,13 @@ public final class Updater {
         Task task = slot.flatMap(some -> some.find(worker.task)).orElse(null);
         if (worker.restUntil == null) {
             boolean arrived = task == null || !task.state().before(TaskState.RUNNING);
-            if (!arrived) {
+            // The task of a global service has no other node, so it never starts once its node is
+            // down.
+            boolean lost =
+                    task != null
+                            && slots.global()
+                            && orchestratorState.onInvalidNode(slots.service(), task);
+            if (!arrived && !lost) {
                 return;
             }
             if (task != null && task.state() == TaskState.RUNNING && slot.isPresent()) {

@@ -12,6 +12,7 @@ import belt.model.Placement;
 import belt.model.ServiceId;
 import belt.model.Task;
 import belt.model.TaskState;
+import belt.model.UpdateStatus;
 import belt.store.Action;
 import java.time.Duration;
 import java.util.List;
@@ -133,6 +134,27 @@ class GlobalTest {
         assertThat(cluster.tasks(agent))
                 .singleElement()
                 .satisfies(task -> assertThat(task.state()).isEqualTo(TaskState.RUNNING));
+    }
+
+    @Test
+    void completesAnUpdateWhenANodeDiesBeforeItsNewTaskStarts() {
+        ServiceId agent = cluster.create(Specs.global("agent"));
+        cluster.settle();
+        cluster.alive.remove(first);
+        cluster.update(agent, Specs.withImage(cluster.service(agent).spec(), "hello:2"));
+        cluster.pass(Duration.ofSeconds(10));
+
+        cluster.down(first);
+        cluster.pass(Duration.ofMinutes(2));
+
+        assertThat(cluster.service(agent).updateStatus())
+                .extracting(UpdateStatus::state)
+                .isEqualTo(UpdateStatus.State.COMPLETED);
+        cluster.up(first);
+        cluster.pass(Duration.ofMinutes(1));
+        assertThat(cluster.running(agent))
+                .hasSize(2)
+                .allMatch(task -> task.specVersion() == cluster.service(agent).specVersion());
     }
 
     @Test
