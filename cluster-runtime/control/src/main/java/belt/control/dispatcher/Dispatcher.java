@@ -4,14 +4,12 @@ import belt.api.CertificateMessage;
 import belt.api.LogMessage;
 import belt.api.Message;
 import belt.api.NetworkMessage;
-import belt.api.Protocol;
 import belt.api.RoleMessage;
 import belt.api.SessionMessage;
 import belt.api.TaskMessage;
 import belt.api.VolumeMessage;
 import belt.control.volume.VolumeLocations;
 import belt.control.volume.VolumeReports;
-import belt.core.RandomId;
 import belt.model.Cluster;
 import belt.model.ClusterSpec;
 import belt.model.Node;
@@ -28,13 +26,10 @@ import belt.store.Watch;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
@@ -76,10 +71,9 @@ public final class Dispatcher implements AutoCloseable {
     private final InstantSource clock;
     private final CertificateFeed certificates;
     private final StandbyOrders standby;
-    private final Map<NodeId, Session> sessions = new HashMap<>();
+    private final SessionTable sessions;
     private final NewsQueue news = new NewsQueue(System.nanoTime(), this::sendNetworks);
     private final ConcurrentLinkedQueue<Event> inbox = new ConcurrentLinkedQueue<>();
-    private final Set<NodeLink> welcomed = ConcurrentHashMap.newKeySet();
     private final AtomicBoolean woken = new AtomicBoolean();
     private final Thread thread;
     private final Watch watch;
@@ -99,6 +93,7 @@ public final class Dispatcher implements AutoCloseable {
         this.managers = managers;
         this.logs = logs;
         this.settings = settings;
+        this.sessions = new SessionTable(store, managers, this::ended);
         this.liveness = new NodeLiveness(store, proposer, settings);
         this.intake = new StatusIntake(store, proposer, clock);
         this.ingress = new IngressTables(store);
@@ -145,7 +140,7 @@ public final class Dispatcher implements AutoCloseable {
     /// takes so long that nodes would give their sessions up. The next tick notes them.
     public void received(NodeLink link, Message message) {
         inbox.add(new Event.Arrived(link, message, System.nanoTime()));
-        if (message instanceof SessionMessage.Heartbeat && welcomed.contains(link)) {
+        if (message instanceof SessionMessage.Heartbeat && sessions.isSession(link)) {
             link.send(heartbeatReply);
         } else {
             wake();
@@ -165,11 +160,11 @@ public final class Dispatcher implements AutoCloseable {
 
     /// Whether the stream carries a session. The removal of a node ends its session.
     public boolean isSession(NodeLink link) {
-        return welcomed.contains(link);
+        return sessions.isSession(link);
     }
 
     public boolean isConnected(NodeId node) {
-        return welcomed.stream().anyMatch(link -> link.nodeId().equals(node));
+        return sessions.isConnected(node);
     }
 
     /// The nodes that would be down by now if they had not been given extra time.
@@ -211,7 +206,7 @@ public final class Dispatcher implements AutoCloseable {
         } catch (RuntimeException e) { // outermost frame of this thread
             LOG.error("dispatcher failed; nodes are not served until a new leader is elected", e);
         } finally {
-            welcomed.clear();
+            sessions.stopServing();
         }
     }
 
@@ -228,7 +223,7 @@ public final class Dispatcher implements AutoCloseable {
                         handleSafely(link, message, at);
                 case Event.Closed(var link) -> closed(link);
                 case Event.Rejected(var node, var reason) -> {
-                    if (!sessions.containsKey(node)) {
+                    if (sessions.get(node) == null) {
                         liveness.explainDown(node, reason);
                     }
                 }
@@ -240,9 +235,9 @@ public final class Dispatcher implements AutoCloseable {
         drain.published();
         release();
         news.send(System.nanoTime());
-        sessionCount = sessions.size();
+        sessionCount = sessions.all().size();
         ingress.publish();
-        certificates.publish(sessions, System.nanoTime());
+        certificates.publish(sessions.byNode(), System.nanoTime());
         Duration period = heartbeat();
         heartbeatReply = new SessionMessage.HeartbeatReply(period);
         for (NodeId silent : liveness.check(System.nanoTime(), period)) {
@@ -304,7 +299,7 @@ public final class Dispatcher implements AutoCloseable {
                 case Change.OfResource(_, var after) -> {
                     if (after != null && after.kind().equals(AccessPolicy.KIND.name())) {
                         var access = new CertificateMessage.Access(AccessPolicy.KIND.decode(after));
-                        sessions.values().forEach(session -> session.link.send(access));
+                        sessions.broadcast(access);
                     }
                 }
                 case Change.OfFile _, Change.OfNetwork _, Change.OfAttached _ -> {}
@@ -317,8 +312,8 @@ public final class Dispatcher implements AutoCloseable {
         }
         if (managersChanged) {
             var list = new SessionMessage.Managers(managers.managers());
-            sessions.values().forEach(session -> session.link.send(list));
-            standby.managersChanged(sessions.values());
+            sessions.broadcast(list);
+            standby.managersChanged(sessions.all());
         }
     }
 
@@ -336,7 +331,7 @@ public final class Dispatcher implements AutoCloseable {
         List<String> revoked = after.revokedOperators();
         if (before != null && !before.revokedOperators().equals(revoked)) {
             var list = new CertificateMessage.RevokedOperators(revoked);
-            sessions.values().forEach(session -> session.link.send(list));
+            sessions.broadcast(list);
         }
     }
 
@@ -374,14 +369,8 @@ public final class Dispatcher implements AutoCloseable {
 
     private boolean nodeChanged(@Nullable Node before, @Nullable Node after) {
         if (after == null && before != null) {
-            Session session = sessions.remove(before.id());
             liveness.forget(before.id());
-            if (session != null) {
-                disconnected(session);
-                session.link.send(
-                        new SessionMessage.Removed(NodeLiveness.removedText(before.id())));
-                session.link.close();
-            }
+            sessions.removed(before.id());
             return before.manager() != null;
         }
         if (after != null) {
@@ -411,10 +400,10 @@ public final class Dispatcher implements AutoCloseable {
     private void resyncAll() {
         networks.open();
         store.read(view -> {
-            sessions.values().forEach(session -> session.resync(view));
+            sessions.all().forEach(session -> session.resync(view));
             return true;
         });
-        sessions.values().forEach(news::add);
+        sessions.all().forEach(news::add);
     }
 
     private void handleSafely(NodeLink link, Message message, long atNanos) {
@@ -432,7 +421,8 @@ public final class Dispatcher implements AutoCloseable {
 
     private void handle(NodeLink link, Message message, long atNanos) {
         if (message instanceof SessionMessage.Hello hello) {
-            hello(link, hello);
+            sessions.open(link, hello, heartbeat())
+                    .ifPresent(opened -> started(opened.node(), opened.session(), hello));
             return;
         }
         Session session = sessions.get(link.nodeId());
@@ -465,57 +455,10 @@ public final class Dispatcher implements AutoCloseable {
         }
     }
 
-    private void hello(NodeLink link, SessionMessage.Hello hello) {
-        NodeId id = link.nodeId();
-        Node node = store.read(view -> view.node(id)).orElse(null);
-        if (node == null) {
-            link.send(new SessionMessage.Removed(NodeLiveness.removedText(id)));
-            link.close();
-            return;
-        }
-        if (hello.oldest() > Protocol.VERSION || hello.newest() < Protocol.OLDEST) {
-            link.send(
-                    new Message.Refusal(
-                            "version",
-                            "this manager supports protocol "
-                                    + Protocol.OLDEST
-                                    + " to "
-                                    + Protocol.VERSION
-                                    + ", but the node supports "
-                                    + hello.oldest()
-                                    + " to "
-                                    + hello.newest()));
-            link.close();
-            return;
-        }
-        var session = new Session(link);
-        session.encrypts = hello.description().knowsEncryption();
-        session.pendingUpdate.knowsSites = hello.description().knowsSites();
-        session.pendingUpdate.knowsLookups = hello.description().knowsLookups();
-        Session old = sessions.put(id, session);
-        if (old != null) {
-            disconnected(old);
-            if (!old.owns(link)) {
-                old.link.close();
-            }
-        }
-        welcomed.add(link);
-        int version = Math.min(hello.newest(), Protocol.VERSION);
-        link.send(
-                new SessionMessage.Welcome(
-                        version,
-                        RandomId.next(),
-                        heartbeat(),
-                        node.spec().role(),
-                        managers.managers(),
-                        true));
-        store.read(view -> view.find(AccessPolicy.KIND, AccessPolicy.NAME))
-                .ifPresent(policy -> link.send(new CertificateMessage.Access(policy)));
-        if (hello.description().knowsOperators()) {
-            link.send(new CertificateMessage.RevokedOperators(revokedOperators()));
-        }
+    private void started(Node node, Session session, SessionMessage.Hello hello) {
+        NodeLink link = session.link;
         liveness.connected(node, hello, link, System.nanoTime());
-        intake.take(id, hello.tasks());
+        intake.take(node.id(), hello.tasks());
         store.read(view -> {
             session.resync(view);
             return true;
@@ -528,26 +471,16 @@ public final class Dispatcher implements AutoCloseable {
             ingress.greet(session);
         }
         logs.connected(link);
-        standby.greet(session, sessions.values());
-    }
-
-    private List<String> revokedOperators() {
-        return store.read(view -> Optional.ofNullable(view.cluster()))
-                .map(Cluster::revokedOperators)
-                .orElse(List.of());
+        standby.greet(session, sessions.all());
     }
 
     private void closed(NodeLink link) {
-        Session session = sessions.get(link.nodeId());
-        if (session != null && session.owns(link)) {
-            sessions.remove(link.nodeId());
-            disconnected(session);
+        if (sessions.closed(link)) {
             logs.disconnected(link.nodeId());
         }
     }
 
-    private void disconnected(Session session) {
-        welcomed.remove(session.link);
+    private void ended(Session session) {
         news.remove(session);
         standby.disconnected(session);
         networks.disconnected(session);
@@ -576,6 +509,6 @@ public final class Dispatcher implements AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-        new ArrayList<>(sessions.values()).forEach(session -> session.link.close());
+        new ArrayList<>(sessions.all()).forEach(session -> session.link.close());
     }
 }
