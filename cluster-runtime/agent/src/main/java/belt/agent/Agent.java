@@ -37,6 +37,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -78,6 +79,7 @@ public final class Agent implements AutoCloseable {
     private final Session session;
     private final LogSubscriptions logs;
     private final String instance = RandomId.next();
+    private final AtomicLong greetings = new AtomicLong();
     private final FileRequests requests = new FileRequests(this::send);
 
     /// @param node this node's identity
@@ -230,7 +232,8 @@ public final class Agent implements AutoCloseable {
                     tasks.snapshot(),
                     listener.subscriptions(),
                     instance,
-                    listener.origin());
+                    listener.origin(),
+                    greetings.incrementAndGet());
         }
 
         @Override

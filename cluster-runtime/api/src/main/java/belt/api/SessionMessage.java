@@ -65,6 +65,7 @@ public sealed interface SessionMessage extends Message {
     /// ↑ First message of a session: what the node is, and all tasks it knows.
     ///
     /// @param instance random for each run of beltd; empty from older versions
+    /// @param number counts the greetings of that run from 1; 0 from older versions
     record Hello(
             int oldest,
             int newest,
@@ -73,7 +74,8 @@ public sealed interface SessionMessage extends Message {
             List<TaskUpdate> tasks,
             Subscriptions subscriptions,
             String instance,
-            Origin origin)
+            Origin origin,
+            long number)
             implements SessionMessage {
         public Hello {
             tasks = List.copyOf(tasks);
@@ -93,7 +95,8 @@ public sealed interface SessionMessage extends Message {
                     tasks,
                     Subscriptions.NONE,
                     "",
-                    Origin.ORIGINAL);
+                    Origin.ORIGINAL,
+                    0);
         }
     }
 

@@ -33,6 +33,7 @@ import belt.daemon.membership.ClusterNode;
 import belt.engine.DockerEngine;
 import belt.http.swarm.adoption.AdoptionApi;
 import belt.http.swarm.network.ClusterNetworks;
+import belt.linux.HardwareId;
 import belt.model.NodeDescription;
 import belt.model.NodeId;
 import belt.model.Platform;
@@ -350,6 +351,11 @@ final class LocalRuntime implements NodeHost {
     @Override
     public String hostname() {
         return hostname;
+    }
+
+    @Override
+    public Optional<String> hardwareId() {
+        return HardwareId.read(Path.of("/"));
     }
 
     @Override

@@ -3,16 +3,21 @@ package belt.daemon;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import belt.daemon.testkit.Await;
+import belt.daemon.testkit.FakeTask;
 import belt.daemon.testkit.TestCluster;
 import belt.daemon.testkit.TestNode;
 import belt.model.LocalVolume;
 import belt.model.NodeVolumes;
+import belt.model.ServiceMode;
+import belt.model.ServiceSpec;
 import belt.model.VolumeIdentity;
 import belt.model.health.ProblemKind;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
@@ -88,6 +93,78 @@ class NodeIdentityTest {
         assertThat(clone.id()).isNotEqualTo(original.id());
         assertThat(cluster.api().nodes().require(original.id()).address())
                 .isEqualTo(original.address());
+    }
+
+    @Test
+    void anIdenticalCopyIsReportedWhenTheOriginalReturns() throws IOException {
+        TestNode original = cluster.addWorker();
+        TestNode copy = copy(original);
+        start(original);
+        cluster.api()
+                .services()
+                .create(ServiceSpec.ofImage("db", "hello").withMode(new ServiceMode.Global()));
+        cluster.awaitRunning("db", 2);
+        Predicate<FakeTask> onWorker = FakeTask.onNode(original.name());
+        FakeTask writer =
+                cluster.tasks().running().stream().filter(onWorker).findFirst().orElseThrow();
+
+        CompletableFuture<Void> partition = original.machine().holdGreetings();
+        try {
+            original.membership().worker().orElseThrow().reconnect("it is cut off");
+            start(copy);
+            cluster.api()
+                    .services()
+                    .create(ServiceSpec.ofImage("web", "hello").withMode(new ServiceMode.Global()));
+            cluster.awaitRunning("web", 2);
+            copy.powerOff(); // the two are never connected at once
+            assertThat(writer.isRunning()).isTrue();
+        } finally {
+            partition.complete(null);
+        }
+
+        awaitAlert();
+        Await.until("the original stops writing", () -> !writer.isRunning());
+        start(copy);
+    }
+
+    private static void bootOn(TestNode node, String hardwareId) {
+        node.stop();
+        node.machine().hardwareId(hardwareId);
+        node.start();
+    }
+
+    private static void assertAdmittedOn(TestNode node, String hardwareId) {
+        bootOn(node, hardwareId);
+        Await.until("it has a session on " + hardwareId, () -> isConnected(node));
+    }
+
+    @Test
+    void otherHardwareIsRefusedDespiteTheSameAddresses() throws IOException {
+        TestNode node = cluster.addWorker();
+        assertAdmittedOn(node, "original");
+        assertAdmittedOn(node, "");
+
+        bootOn(node, "copy");
+        awaitAlert();
+        node.restart();
+        assertThat(node.membership().worker().orElseThrow().problem())
+                .contains("hardware ID copy instead of original");
+
+        Files.createFile(node.config().stateDir().resolve("agent/take-over"));
+        assertAdmittedOn(node, "copy");
+        assertAdmittedOn(node, "copy");
+
+        Files.writeString(node.config().stateDir().resolve("agent/hardware"), "any\n");
+        assertAdmittedOn(node, "third");
+        assertAdmittedOn(node, "fourth");
+    }
+
+    @Test
+    void aManagerOnOtherHardwareDoesNotLead() {
+        bootOn(first, "original");
+        bootOn(first, "copy");
+        assertThat(first.membership().manager()).isEmpty();
+        assertAdmittedOn(first, "original");
     }
 
     /// Records that the node's address was on a card that this host does not have.

@@ -11,25 +11,34 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 
-/// Gives a node's session to one machine at a time. When a second process greets as the same node, the leader queries the first one. Only
+/// Gives a node's session to one machine at a time. When a second stream greets as the same node, the leader queries the first one. Only
 /// an answer proves that there are two machines: the stream of a machine that has rebooted can stay open for a while.
+/// {@link SessionHistory} detects machines that take turns. Refusing a delayed greeting is harmless, because nobody reads its stream any more.
 ///
 /// The monitor of this object guards its state, and is never held while waiting.
 public final class SessionGate {
     private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(5);
 
+    /// For a greeting from the same run of beltd. That is a reconnect, unless the machine was copied together with its memory.
+    private static final Duration RECONNECT_PROBE_TIMEOUT = Duration.ofSeconds(1);
+
     /// Nodes reject this target at once, without involving their API or engine.
     private static final String PROBE_TARGET = "/";
 
-    private record Holder(NodeLink link, String instance) {}
+    private record Holder(NodeLink link, SessionHistory.Greeting greeting) {}
 
     private final QueryBroker queries;
     private final BiConsumer<NodeLink, SessionMessage.Hello> admitted;
     private final BiConsumer<NodeId, String> refused;
     private final Map<NodeId, Holder> holders = new HashMap<>();
     private final Set<NodeLink> waiting = new HashSet<>();
+    private final SessionHistory history = new SessionHistory();
+
+    /// Admitted streams on which the node has sent nothing since. It is read without the monitor.
+    private final Set<NodeLink> unused = ConcurrentHashMap.newKeySet();
 
     /// @param admitted starts the session; must not block
     /// @param refused receives the node and the address of a second machine; must not block
@@ -44,30 +53,48 @@ public final class SessionGate {
 
     public synchronized void greeted(NodeLink link, SessionMessage.Hello hello) {
         Holder holder = holders.get(link.nodeId());
-        if (hello.origin() == Origin.CLONE) {
+        if (hello.origin() == Origin.CLONE
+                || history.isSuperseded(link.nodeId(), greeting(hello))) {
             refuse(link, hello, Message.Refusal.CLONE);
-        } else if (holder == null
-                || holder.link().equals(link)
-                || (hello.origin() == Origin.ORIGINAL
-                        && holder.instance().equals(hello.instance()))) {
+        } else if (holder == null || holder.link().equals(link)) {
             uncontested(link, hello);
         } else if (waiting.add(link)) {
             Thread.ofVirtual().name("session probe").start(() -> probe(holder, link, hello));
         }
     }
 
+    /// Notes a message that a node sends only after it was welcomed.
+    public void heard(NodeLink link) {
+        if (unused.remove(link)) {
+            confirm(link);
+        }
+    }
+
+    private synchronized void confirm(NodeLink link) {
+        Holder holder = holders.get(link.nodeId());
+        if (holder != null && holder.link().equals(link)) {
+            history.record(link.nodeId(), holder.greeting());
+        }
+    }
+
+    private static SessionHistory.Greeting greeting(SessionMessage.Hello hello) {
+        return new SessionHistory.Greeting(hello.instance(), hello.number());
+    }
+
     public synchronized void disconnected(NodeLink link) {
+        unused.remove(link);
         waiting.remove(link);
         holders.computeIfPresent(
                 link.nodeId(), (_, holder) -> holder.link().equals(link) ? null : holder);
     }
 
     private void probe(Holder holder, NodeLink link, SessionMessage.Hello hello) {
+        boolean sameRun = holder.greeting().instance().equals(hello.instance());
         try {
             RelayedQuery.Reply reply =
                     queries.ask(
                                     List.of(new RelayedQuery(link.nodeId(), PROBE_TARGET)),
-                                    PROBE_TIMEOUT)
+                                    sameRun ? RECONNECT_PROBE_TIMEOUT : PROBE_TIMEOUT)
                             .get(0);
             decide(
                     holder,
@@ -87,7 +114,7 @@ public final class SessionGate {
         }
         if (!asked.equals(holders.get(link.nodeId()))) {
             greeted(link, hello);
-        } else if (answered) {
+        } else if (answered || history.isSuperseded(link.nodeId(), greeting(hello))) {
             refuse(link, hello, Message.Refusal.CLONE);
         } else {
             uncontested(link, hello);
@@ -99,7 +126,8 @@ public final class SessionGate {
             refuse(link, hello, Message.Refusal.MOVED);
             return;
         }
-        holders.put(link.nodeId(), new Holder(link, hello.instance()));
+        holders.put(link.nodeId(), new Holder(link, greeting(hello)));
+        unused.add(link);
         queries.connected(link, hello.description().features());
         admitted.accept(link, hello);
     }

@@ -76,9 +76,9 @@ record NodeRules(View view, Instant now, Consumer<Condition> found) {
                                 name,
                                 "the machine at "
                                         + address
-                                        + " is a clone of node "
+                                        + " has the identity of node "
                                         + name
-                                        + " and was refused")
+                                        + ", which another machine has used, and was refused; its data is kept")
                         .withCommand("belt help node-identity")
                         .after(Duration.ZERO));
     }

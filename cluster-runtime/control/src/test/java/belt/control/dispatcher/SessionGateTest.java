@@ -38,7 +38,13 @@ class SessionGateTest {
     private final SessionGate gate =
             new SessionGate(queries, (link, _) -> link.send(ADMITTED), (_, _) -> {});
 
+    private long greetings;
+
     private Link greet(String instance, Origin origin) {
+        return greet(instance, origin, ++greetings);
+    }
+
+    private Link greet(String instance, Origin origin, long number) {
         var link = new Link(new NodeId("n"), "10.0.0.1", new LinkedBlockingQueue<>());
         NodeDescription node = Specs.node("n").description();
         var description =
@@ -53,7 +59,15 @@ class SessionGateTest {
         gate.greeted(
                 link,
                 new SessionMessage.Hello(
-                        1, 1, description, "", List.of(), Subscriptions.NONE, instance, origin));
+                        1,
+                        1,
+                        description,
+                        "",
+                        List.of(),
+                        Subscriptions.NONE,
+                        instance,
+                        origin,
+                        number));
         return link;
     }
 
@@ -61,9 +75,59 @@ class SessionGateTest {
     void aRebootedMachineReplacesItsSilentStream() throws InterruptedException {
         greet("before", Origin.ORIGINAL);
         assertThat(greet("after", Origin.ORIGINAL).next()).isEqualTo(ADMITTED);
-        assertThat(greet("after", Origin.ORIGINAL).sent())
-                .as("a reconnect does not wait")
-                .containsExactly(ADMITTED);
+        assertThat(greet("after", Origin.ORIGINAL).next()).isEqualTo(ADMITTED);
+    }
+
+    private void useAndDisconnect(Link link) {
+        assertThat(link.sent()).containsExactly(ADMITTED);
+        gate.heard(link);
+        gate.disconnected(link);
+    }
+
+    private static void assertClone(Link link) throws InterruptedException {
+        assertThat(link.next()).hasFieldOrPropertyWithValue("code", Message.Refusal.CLONE);
+    }
+
+    @Test
+    void identicalMachinesCannotTakeTurns() throws InterruptedException {
+        useAndDisconnect(greet("one", Origin.ORIGINAL));
+        for (int i = 0; i < 20; i++) {
+            useAndDisconnect(greet("two", Origin.ORIGINAL));
+        }
+        assertClone(greet("one", Origin.ORIGINAL));
+        useAndDisconnect(greet("two", Origin.ORIGINAL));
+    }
+
+    @Test
+    void copiesOfOneProcessCannotTakeTurns() throws InterruptedException {
+        useAndDisconnect(greet("run", Origin.ORIGINAL, 2));
+        assertClone(greet("run", Origin.ORIGINAL, 2));
+    }
+
+    @Test
+    void aCopyOfAConnectedProcessIsRefused() throws InterruptedException {
+        Link original = greet("run", Origin.ORIGINAL);
+        assertThat(original.next()).isEqualTo(ADMITTED);
+        Link copy = greet("run", Origin.ORIGINAL);
+        queries.received(
+                original,
+                new SessionMessage.QueryReply(
+                        ((SessionMessage.Query) original.next()).number(), 400, ""));
+        assertClone(copy);
+    }
+
+    @Test
+    void aDelayedGreetingDoesNotSupersedeTheRunningProcess() {
+        useAndDisconnect(greet("running", Origin.ORIGINAL));
+        gate.disconnected(greet("ended", Origin.ORIGINAL));
+        useAndDisconnect(greet("running", Origin.ORIGINAL));
+    }
+
+    @Test
+    void anOlderVersionCanReturnAfterAnUpgrade() {
+        useAndDisconnect(greet("", Origin.ORIGINAL, 0));
+        useAndDisconnect(greet("upgraded", Origin.ORIGINAL));
+        useAndDisconnect(greet("", Origin.ORIGINAL, 0));
     }
 
     @Test

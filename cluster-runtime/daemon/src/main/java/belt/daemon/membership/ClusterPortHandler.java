@@ -255,7 +255,10 @@ public final class ClusterPortHandler implements StreamListener {
                     leader.health().reported(link.nodeId(), warnings);
             case SessionMessage.QueryReply reply -> leader.queries().received(link, reply);
             case SessionMessage.Hello hello -> leader.gate().greeted(link, hello);
-            default -> leader.dispatcher().received(link, message);
+            default -> {
+                leader.gate().heard(link);
+                leader.dispatcher().received(link, message);
+            }
         }
     }
 

@@ -30,6 +30,11 @@ public interface NodeRuntime {
 
     Platform platform();
 
+    /// The ID that the firmware or hypervisor gives this machine, if any.
+    default Optional<String> hardwareId() {
+        return Optional.empty();
+    }
+
     /// The executor of tasks under this node id.
     Executor executor(NodeId id);
 

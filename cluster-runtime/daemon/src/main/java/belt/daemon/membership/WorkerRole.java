@@ -88,7 +88,12 @@ public final class WorkerRole implements AgentListener, AutoCloseable {
         this.runtime = runtime;
         this.retryPause = config.timers().roleRetry();
         this.journal = FileJournal.open(folder(config));
-        this.origin = new MachineOrigin(owner.addresses(), folder(config), config.hostname());
+        this.origin =
+                new MachineOrigin(
+                        owner.addresses(),
+                        runtime.hardwareId().orElse(""),
+                        folder(config),
+                        config.hostname());
         var id = new NodeId(owner.identity().get().nodeId());
         this.attachments = new AttachmentRequests(this::send);
         this.agent =

@@ -68,6 +68,8 @@ public final class FakeMachine {
             network -> "engine-" + network.spec().name();
     private volatile Runnable changed = () -> {};
     private volatile Platform platform = new Platform("x86_64", "linux");
+    private volatile String hardwareId = "";
+    private volatile CompletableFuture<Void> greetings = CompletableFuture.completedFuture(null);
     private volatile boolean keepsImages;
     private volatile Optional<AdoptionApi.Adoptions> adoptions = Optional.empty();
     private volatile Optional<LocalVolumes> disk = Optional.empty();
@@ -82,6 +84,18 @@ public final class FakeMachine {
 
     public String name() {
         return name;
+    }
+
+    /// Empty for a machine without one, which is the default.
+    public FakeMachine hardwareId(String other) {
+        hardwareId = other;
+        return this;
+    }
+
+    /// Immediately keeps the running beltd from opening another session, until the result is completed.
+    public CompletableFuture<Void> holdGreetings() {
+        greetings = new CompletableFuture<>();
+        return greetings;
     }
 
     /// Of its beltd, with the commit if there is to be one: `0.2.0+d35f5234`.
@@ -230,6 +244,7 @@ public final class FakeMachine {
 
         @Override
         public NodeDescription description() {
+            greetings.join();
             var engine = new EngineDescription(engineVersion, engineLabels, List.of());
             String problem = engineProblem;
             return new NodeDescription(
@@ -266,6 +281,11 @@ public final class FakeMachine {
         @Override
         public String hostname() {
             return name;
+        }
+
+        @Override
+        public Optional<String> hardwareId() {
+            return Optional.of(hardwareId).filter(id -> !id.isEmpty());
         }
 
         @Override

@@ -1,0 +1,69 @@
+package belt.linux;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/// The ID that the firmware or hypervisor gives a machine. It survives reboots, and is not copied with the disk.
+public final class HardwareId {
+    /// The kernel gives the initial PID namespace a fixed inode number.
+    private static final String HOST_NAMESPACE = "pid:[4026531836]";
+
+    private static final Pattern UUID =
+            Pattern.compile("(..)(..)(..)(..)-(..)(..)-(..)(..)(-.{17})");
+    private static final Pattern PLACEHOLDER = Pattern.compile("[0-]*|[f-]*");
+
+    private HardwareId() {}
+
+    /// Prefers a cloud's instance ID, which also survives a resize or a move to another host.
+    ///
+    /// @param root the directory that contains `proc` and `sys`
+    /// @return empty if there is none, and in a container, which would see its host's
+    public static Optional<String> read(Path root) {
+        if (isContainer(root)) {
+            return Optional.empty();
+        }
+        Path dmi = root.resolve("sys/class/dmi/id");
+        return switch (value(dmi.resolve("sys_vendor")).orElse("")) {
+            case "amazon ec2" ->
+                    value(dmi.resolve("board_asset_tag")).filter(tag -> tag.startsWith("i-"));
+            case "digitalocean", "hetzner" -> value(dmi.resolve("product_serial"));
+            // Xen's UUID identifies a domain, which may be created anew at each start.
+            case "xen" -> Optional.empty();
+            default ->
+                    value(dmi.resolve("product_uuid"))
+                            .or(() ->
+                                    value(
+                                            root.resolve(
+                                                    "sys/firmware/devicetree/base/serial-number")));
+        };
+    }
+
+    /// Whether two IDs name the same machine. The byte order of a UUID's first three fields depends on the SMBIOS version, which a
+    /// firmware upgrade can change.
+    public static boolean same(String one, String other) {
+        Matcher uuid = UUID.matcher(one);
+        return one.equals(other)
+                || (uuid.matches() && uuid.replaceFirst("$4$3$2$1-$6$5-$8$7$9").equals(other));
+    }
+
+    private static boolean isContainer(Path root) {
+        try {
+            return !Files.readSymbolicLink(root.resolve("proc/self/ns/pid"))
+                    .toString()
+                    .equals(HOST_NAMESPACE);
+        } catch (IOException _) {
+            return false; // a kernel without PID namespaces
+        }
+    }
+
+    private static Optional<String> value(Path file) {
+        return PseudoFile.read(file)
+                .map(text -> text.replace("\0", "").strip().toLowerCase(Locale.ROOT))
+                .filter(text -> !PLACEHOLDER.matcher(text).matches());
+    }
+}

@@ -1,0 +1,62 @@
+package belt.linux;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class HardwareIdTest {
+    private static final String UUID = "01020304-0506-0708-090a-0b0c0d0e0f10";
+
+    @TempDir private Path root;
+
+    private Path directory(String path) throws IOException {
+        return Files.createDirectories(root.resolve(path));
+    }
+
+    private void dmi(String name, String value) throws IOException {
+        Files.writeString(directory("sys/class/dmi/id").resolve(name), value + "\n");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "QEMU, 4026531836, " + UUID,
+        "QEMU, 4026532200, ''",
+        "Amazon EC2, 4026531836, i-0123",
+        "Hetzner, 4026531836, 4711",
+        "DigitalOcean, 4026531836, 4711",
+        "Xen, 4026531836, ''"
+    })
+    void readsTheMostStableIdOutsideOfContainers(String vendor, String namespace, String expected)
+            throws IOException {
+        dmi("sys_vendor", vendor);
+        dmi("product_uuid", "01020304-0506-0708-090A-0B0C0D0E0F10");
+        dmi("product_serial", "4711");
+        dmi("board_asset_tag", "i-0123");
+        Files.createSymbolicLink(
+                directory("proc/self/ns").resolve("pid"), Path.of("pid:[" + namespace + "]"));
+
+        assertThat(HardwareId.read(root).orElse("")).isEqualTo(expected);
+    }
+
+    @Test
+    void fallsBackToTheDeviceTree() throws IOException {
+        dmi("product_uuid", "00000000-0000-0000-0000-000000000000");
+        assertThat(HardwareId.read(root)).isEmpty();
+
+        Files.writeString(
+                directory("sys/firmware/devicetree/base").resolve("serial-number"), "1000abcd\0");
+        assertThat(HardwareId.read(root)).contains("1000abcd");
+    }
+
+    @Test
+    void ignoresTheByteOrderOfAUuid() {
+        assertThat(HardwareId.same(UUID, "04030201-0605-0807-090a-0b0c0d0e0f10")).isTrue();
+        assertThat(HardwareId.same(UUID, "04030201-0605-0807-090a-0b0c0d0e0f11")).isFalse();
+    }
+}
