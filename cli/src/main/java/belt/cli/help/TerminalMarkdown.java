@@ -56,7 +56,7 @@ final class TerminalMarkdown {
             String title = first.replaceAll("^#+ |`", "");
             print(title);
             print((first.startsWith("# ") ? "=" : "-").repeat(title.length()));
-        } else {
+        } else if (!first.matches("<!--[^>]*-->")) {
             String text = INDENT.matcher(first).replaceFirst("");
             String rest =
                     String.join(" ", takeWhile(line -> !BLOCK_START.matcher(line).lookingAt()));

@@ -27,7 +27,7 @@ import java.util.stream.Stream;
 /// Turns `x-belt.backup` of a stack's volumes and mounts into backup jobs. The key of a bind is its path, such as `./pgdata`, and that of an
 /// anonymous volume is `SERVICE:TARGET`.
 record BackupConverter(Namespace names) {
-    private static final String DEFAULT_SCHEDULE = "0 3 * * *";
+    static final String DEFAULT_SCHEDULE = "0 3 * * *";
 
     /// What the stack and the key may use of a service name's 63 characters.
     private static final int MAX_NAME = 55;

@@ -30,14 +30,7 @@ final class MountShape {
                             "consistency",
                             Shape.TEXT,
                             ExtensionKeys.KEY,
-                            Shape.keys(
-                                    Map.of(
-                                            "bind",
-                                            Shape.oneOf("files", "data", "host"),
-                                            "exclude",
-                                            Shape.list(Shape.TEXT),
-                                            "backup",
-                                            ExtensionKeys::backup)),
+                            ExtensionReader.shape(ExtensionKeys.MOUNT),
                             "bind",
                             Shape.keys(
                                     Map.of(

@@ -6,6 +6,14 @@ import belt.model.route.Acme;
 import belt.model.route.BackendProtocol;
 import belt.model.route.Protection;
 import belt.model.route.Route;
+import belt.operations.workspace.file.Key;
+import belt.operations.workspace.file.ValueType.Basic;
+import belt.operations.workspace.file.ValueType.Choice;
+import belt.operations.workspace.file.ValueType.ListOf;
+import belt.operations.workspace.file.ValueType.OneOf;
+import belt.operations.workspace.file.ValueType.Parsed;
+import belt.operations.workspace.file.ValueType.Range;
+import belt.operations.workspace.file.ValueType.Section;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -13,43 +21,70 @@ import java.util.stream.Collectors;
 
 /// The keys `routes` and `acme` below a service's `x-belt`.
 final class RouteKeys {
-    private static final Shape HOST = part -> part.read(Route::host);
-
-    private static final Shape LONG_FORM =
-            Shape.keys(
-                    Map.of(
+    private static final Section LONG_FORM =
+            Section.of(
+                    Key.required(
                             "host",
-                            part -> part.read(Route::hostPattern),
-                            "protocol",
-                            part -> part.read(text -> BackendProtocol.parse(text).text()),
-                            "path",
-                            part -> part.read(Route::path),
-                            "port",
-                            part -> part.read(text -> (long) Route.port(text)),
+                            Parsed.scalar(Basic.STRING, Route::hostPattern),
+                            "ASCII hostname or wildcard"),
+                    Key.optional("path", Parsed.scalar(Basic.STRING, Route::path), "Path prefix")
+                            .withDefault("/"),
+                    Key.optional(
+                                    "port",
+                                    Parsed.scalar(
+                                            new Range(1, 65_535), text -> (long) Route.port(text)),
+                                    "Container port, without TLS")
+                            .withDefault(80),
+                    Key.optional(
+                                    "protocol",
+                                    Parsed.scalar(
+                                            Choice.of("http", "h2c"),
+                                            text -> BackendProtocol.parse(text).text()),
+                                    "`http` for HTTP/1.1, or `h2c` for HTTP/2 and gRPC")
+                            .withDefault("http"),
+                    Key.optional(
                             "redirect",
-                            HOST,
-                            "basic_auth",
-                            part -> part.read(Protection::secretName),
-                            "allow",
-                            RouteKeys::ranges,
-                            "https",
-                            Shape.FLAG,
+                            Parsed.scalar(Basic.STRING, Route::host),
+                            "Hostname to redirect to; the path and query are preserved"),
+                    Key.optional(
+                                    "https",
+                                    Basic.BOOLEAN,
+                                    "`false` serves plain HTTP on port 80 without a certificate")
+                            .withDefault("true"),
+                    Key.optional(
                             "certificate",
-                            Shape.TEXT,
+                            Basic.STRING,
+                            "Secret that contains [your own certificate](https.md#your-own-certificate)"),
+                    Key.optional(
                             "key",
-                            Shape.TEXT));
+                            Basic.STRING,
+                            "Secret that contains the private key, unless `certificate` includes it"),
+                    Key.optional(
+                            "basic_auth",
+                            Parsed.scalar(Basic.STRING, Protection::secretName),
+                            "Secret with the [users and password hashes](https.md#protect-a-route)"),
+                    Key.optional(
+                            "allow",
+                            new Parsed(new ListOf(Basic.STRING), RouteKeys::ranges),
+                            "Client IP addresses or ranges that [may use the route](https.md#protect-a-route); by default, all"));
 
-    static final Shape ROUTES = Shape.list(RouteKeys::route);
+    static final ListOf ROUTES =
+            new ListOf(new Parsed(new OneOf(Basic.STRING, LONG_FORM), RouteKeys::route));
 
-    static final Shape ACME =
-            Shape.keys(
-                    Map.of(
+    static final Section ACME =
+            Section.of(
+                    Key.optional(
                             "directory",
-                            part -> part.read(Acme::directory),
+                            Parsed.scalar(Basic.STRING, Acme::directory),
+                            "URL of the ACME directory; by default, that of Let's Encrypt"),
+                    Key.optional(
                             "email",
-                            part -> part.read(Acme::email),
+                            Parsed.scalar(Basic.STRING, Acme::email),
+                            "Contact address of the account"),
+                    Key.optional(
                             "root",
-                            Shape.TEXT));
+                            Basic.STRING,
+                            "Config that contains the root certificates of the ACME server"));
 
     private RouteKeys() {}
 
@@ -57,8 +92,7 @@ final class RouteKeys {
         if (!part.isMapping()) {
             return part.read(RouteKeys::shortForm);
         }
-        Object route = LONG_FORM.read(part);
-        part.require(part.entries(List.of()), "host");
+        Object route = ExtensionReader.read(LONG_FORM, part);
         for (String key : List.of("basic_auth", "allow")) {
             YamlNode value = part.entries(List.of()).get(key);
             if (value != null

@@ -75,7 +75,7 @@ final class Sections {
                             "labels",
                             Shape.LABELS,
                             ExtensionKeys.KEY,
-                            ExtensionKeys.VOLUME));
+                            ExtensionReader.shape(ExtensionKeys.VOLUME)));
 
     private static final Shape FILE =
             Shape.keys(

@@ -226,7 +226,7 @@ final class ServiceKeys {
                                             "registry",
                                             Shape.TEXT))),
                     entry("deploy", DEPLOY),
-                    entry(ExtensionKeys.KEY, ExtensionKeys.SERVICE),
+                    entry(ExtensionKeys.KEY, ExtensionReader.shape(ExtensionKeys.SERVICE)),
                     entry("profiles", Shape.TEXTS),
                     entry("scale", Shape.COUNT),
                     entry("cpus", Shape.CPUS),

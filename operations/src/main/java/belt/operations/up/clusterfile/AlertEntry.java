@@ -6,6 +6,7 @@ import belt.core.yaml.YamlProblem;
 import belt.model.health.AlertReceiver;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -33,7 +34,7 @@ public record AlertEntry(String name, AlertReceiver.Format format, Secret url, S
         Map<String, YamlNode> keys =
                 alerts == null
                         ? Map.of()
-                        : mapping(alerts, List.of("webhooks", HEARTBEAT), "webhooks or heartbeat");
+                        : mapping(alerts, ClusterFileKeys.ALERTS.names(), "webhooks or heartbeat");
         var entries = new ArrayList<AlertEntry>();
         Optional.ofNullable(keys.get("webhooks"))
                 .ifPresent(webhooks ->
@@ -63,7 +64,7 @@ public record AlertEntry(String name, AlertReceiver.Format format, Secret url, S
                             + " letters, digits, - and _, and cannot be heartbeat");
         }
         Map<String, YamlNode> keys =
-                mapping(node, List.of("url", "format"), "url and an optional format");
+                mapping(node, ClusterFileKeys.WEBHOOK.names(), "url and an optional format");
         YamlNode format = keys.get("format");
         return of(
                 name,
@@ -82,11 +83,7 @@ public record AlertEntry(String name, AlertReceiver.Format format, Secret url, S
     }
 
     private static AlertReceiver.Format parseFormat(String text) {
-        return switch (text) {
-            case "json" -> AlertReceiver.Format.JSON;
-            case "slack" -> AlertReceiver.Format.SLACK;
-            case "ntfy" -> AlertReceiver.Format.NTFY;
-            default -> throw new IllegalArgumentException("expected json, slack or ntfy");
-        };
+        return AlertReceiver.Format.valueOf(
+                ClusterFileKeys.WEBHOOK_FORMAT.parse(text).toUpperCase(Locale.ROOT));
     }
 }

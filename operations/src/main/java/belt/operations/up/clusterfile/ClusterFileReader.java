@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -22,38 +23,6 @@ import org.jspecify.annotations.Nullable;
 
 /// Reads a cluster's file. Every error names the line and the column, unknown keys the nearest known one.
 public final class ClusterFileReader {
-    private static final List<String> TOP =
-            List.of(
-                    "cluster",
-                    "provider",
-                    "machines",
-                    "services",
-                    "stack",
-                    "compose",
-                    ProxyKeys.KEY,
-                    "project",
-                    EngineKeys.KEY,
-                    GroupKeys.KEY,
-                    AlertEntry.KEY,
-                    DnsEntry.KEY,
-                    PoolRequest.KEY,
-                    PoolRequest.MASK_KEY);
-    private static final List<String> MACHINE =
-            List.of(
-                    "name",
-                    "min",
-                    "max",
-                    "role",
-                    "availability",
-                    "size",
-                    "provider",
-                    "region",
-                    "image",
-                    "os",
-                    "engine",
-                    "labels",
-                    "options");
-
     static final String NAME = "[a-zA-Z0-9][a-zA-Z0-9_-]*";
 
     /// The names of a directory's default cluster file.
@@ -99,17 +68,18 @@ public final class ClusterFileReader {
                             "this looks like a Compose file: reference it with project: or stack: in a belt.yaml, or deploy it to the active cluster")
                     .withRemedy("belt stack deploy -c " + ShellWords.quote(label) + " NAME");
         }
-        Map<String, YamlNode> top = root.entries(TOP);
+        Map<String, YamlNode> top = ClusterFileKeys.ROOT.entries(root);
         String name = root.require(top, "cluster").read(ClusterFileReader::name);
         String provider =
                 top.containsKey("provider")
                         ? Providers.recorded(part(top, "provider").text())
-                        : "local";
+                        : ClusterFileKeys.DEFAULT_PROVIDER;
         var machines = new ArrayList<ClusterFile.Machines>();
         var groups = new ArrayList<Group>();
         for (YamlNode part : root.require(top, "machines").elements()) {
             machines.add(machines(part, provider, top.get(EngineKeys.KEY), maxNames, environment));
-            GroupKeys.group(part, part.entries(MACHINE), machines.getLast()).ifPresent(groups::add);
+            GroupKeys.group(part, ClusterFileKeys.MACHINE.entries(part), machines.getLast())
+                    .ifPresent(groups::add);
         }
         refuseTwice(machines, root);
         var services = new ArrayList<ClusterFile.Service>();
@@ -225,7 +195,7 @@ public final class ClusterFileReader {
             @Nullable YamlNode sharedEngine,
             int maxNames,
             Map<String, String> environment) {
-        Map<String, YamlNode> keys = part.entries(MACHINE);
+        Map<String, YamlNode> keys = ClusterFileKeys.MACHINE.entries(part);
         List<String> names =
                 part.require(keys, "name")
                         .read(text -> NodePattern.expandAll(List.of(text), maxNames));
@@ -281,20 +251,12 @@ public final class ClusterFileReader {
     }
 
     private static boolean isManager(String text) {
-        return switch (text) {
-            case "manager" -> true;
-            case "worker" -> false;
-            default -> throw new IllegalArgumentException("expected manager or worker");
-        };
+        return ClusterFileKeys.ROLE.parse(text).equals("manager");
     }
 
     private static Availability availability(String text) {
-        return switch (text) {
-            case "active" -> Availability.ACTIVE;
-            case "pause" -> Availability.PAUSE;
-            case "drain" -> Availability.DRAIN;
-            default -> throw new IllegalArgumentException("expected active, pause or drain");
-        };
+        return Availability.valueOf(
+                ClusterFileKeys.AVAILABILITY.parse(text).toUpperCase(Locale.ROOT));
     }
 
     static boolean yesOrNo(String text) {

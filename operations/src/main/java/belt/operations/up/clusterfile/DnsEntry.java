@@ -8,6 +8,7 @@ import belt.core.yaml.YamlProblem;
 import belt.model.dns.DnsSettings;
 import belt.model.route.Route;
 import belt.net.Cidr;
+import belt.operations.workspace.file.Key;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
@@ -15,7 +16,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 
 /// The key `dns` of a cluster file. Errors never repeat the credentials.
 ///
@@ -25,25 +25,15 @@ import java.util.stream.Stream;
 public record DnsEntry(DnsSettings settings, String variable, String where) {
     static final String KEY = "dns";
 
-    private static final List<String> COMMON =
-            List.of("provider", "zones", "ttl", "nodes", "take_over", "challenge_delay");
-    private static final List<String> RFC_2136 =
-            List.of("server", "port", "key_name", "key_algorithm", "secret");
-    private static final List<String> CLOUDFLARE = List.of("token", "api_url");
-    private static final int MAX_NODES = 8;
     private static final int MAX_SECONDS = 3600;
 
     static DnsEntry read(YamlNode part) {
         boolean cloudflare =
                 part.require(part.entries(List.of()), "provider")
-                        .read(text -> oneOf(text, "rfc2136", "cloudflare"))
+                        .read(text -> oneOf(text, List.of("rfc2136", "cloudflare")))
                         .equals("cloudflare");
         Map<String, YamlNode> keys =
-                part.entries(
-                        Stream.concat(
-                                        COMMON.stream(),
-                                        (cloudflare ? CLOUDFLARE : RFC_2136).stream())
-                                .toList());
+                (cloudflare ? DnsKeys.CLOUDFLARE : DnsKeys.RFC_2136).entries(part);
         YamlNode zones = part.require(keys, "zones");
         if (zones.elements().isEmpty()) {
             throw zones.bad(
@@ -55,17 +45,13 @@ public record DnsEntry(DnsSettings settings, String variable, String where) {
                 new DnsSettings(
                         cloudflare
                                 ? new DnsSettings.Cloudflare(
-                                        read(
-                                                keys,
-                                                "api_url",
-                                                "https://api.cloudflare.com/client/v4",
-                                                DnsEntry::apiUrl))
+                                        read(keys, DnsKeys.API_URL, DnsEntry::apiUrl))
                                 : server(part, keys),
                         names(zones.elements(), Route::host),
-                        read(keys, "ttl", "60", text -> seconds(text, cloudflare ? 30 : 1)),
-                        find(keys, "nodes").map(node -> node.number(1, MAX_NODES)).orElse(3),
+                        read(keys, DnsKeys.TTL, text -> seconds(text, cloudflare ? 30 : 1)),
+                        find(keys, "nodes").map(DnsKeys.NODES::read).orElse(DnsKeys.DEFAULT_NODES),
                         names(takeOver, Route::hostPattern),
-                        read(keys, "challenge_delay", "30", text -> seconds(text, 0)),
+                        read(keys, DnsKeys.CHALLENGE_DELAY, text -> seconds(text, 0)),
                         "");
         for (YamlNode host : takeOver) {
             if (settings.findZone(name(host, Route::hostPattern)).isEmpty()) {
@@ -96,23 +82,18 @@ public record DnsEntry(DnsSettings settings, String variable, String where) {
                                 !text.contains("/") && Cidr.number(text).isPresent()
                                         ? text
                                         : Route.host(text)),
-                find(keys, "port").map(node -> node.read(Route::port)).orElse(53),
+                find(keys, "port").map(node -> node.read(Route::port)).orElse(DnsKeys.DEFAULT_PORT),
                 name(part.require(keys, "key_name"), DnsEntry::keyName),
-                read(
-                        keys,
-                        "key_algorithm",
-                        "hmac-sha256",
-                        text -> oneOf(text, "hmac-sha256", "hmac-sha384", "hmac-sha512")));
+                read(keys, DnsKeys.KEY_ALGORITHM, text -> oneOf(text, DnsKeys.ALGORITHMS.words())));
     }
 
     private static Optional<YamlNode> find(Map<String, YamlNode> keys, String key) {
         return Optional.ofNullable(keys.get(key));
     }
 
-    private static <T> T read(
-            Map<String, YamlNode> keys, String key, String fallback, Function<String, T> parser) {
-        YamlNode node = keys.get(key);
-        return node == null ? parser.apply(fallback) : node.read(parser);
+    private static <T> T read(Map<String, YamlNode> keys, Key key, Function<String, T> parser) {
+        YamlNode node = keys.get(key.name());
+        return node == null ? parser.apply(key.defaultValue()) : node.read(parser);
     }
 
     private static List<String> names(List<YamlNode> nodes, UnaryOperator<String> parser) {
@@ -130,8 +111,8 @@ public record DnsEntry(DnsSettings settings, String variable, String where) {
         return text;
     }
 
-    private static String oneOf(String text, String... allowed) {
-        if (!List.of(allowed).contains(text)) {
+    private static String oneOf(String text, List<String> allowed) {
+        if (!allowed.contains(text)) {
             throw new IllegalArgumentException("expected " + String.join(" or ", allowed));
         }
         return text;

@@ -14,15 +14,6 @@ import org.jspecify.annotations.Nullable;
 final class EngineKeys {
     static final String KEY = "engine";
 
-    private static final List<String> SETTINGS =
-            List.of(
-                    "registry-mirrors",
-                    "insecure-registries",
-                    "storage-driver",
-                    "labels",
-                    "env",
-                    "options");
-
     private EngineKeys() {}
 
     /// @param shared the key at the top of the file
@@ -30,10 +21,10 @@ final class EngineKeys {
     static EngineOptions read(@Nullable YamlNode shared, @Nullable YamlNode own) {
         var keys = new TreeMap<String, YamlNode>();
         if (shared != null) {
-            keys.putAll(shared.entries(SETTINGS));
+            keys.putAll(ClusterFileKeys.ENGINE.entries(shared));
         }
         if (own != null && own.isMapping()) {
-            keys.putAll(own.entries(SETTINGS));
+            keys.putAll(ClusterFileKeys.ENGINE.entries(own));
         }
         var settings = new TreeMap<String, Object>();
         var variables = new TreeMap<String, Secret>();
@@ -107,7 +98,7 @@ final class EngineKeys {
     }
 
     private static Object option(String name, YamlNode node) {
-        if (SETTINGS.contains(name)) {
+        if (ClusterFileKeys.ENGINE.names().contains(name)) {
             throw node.bad(YamlProblem.BAD_VALUE, name + " belongs directly under " + KEY);
         }
         // The engine accepts only strings there, even for max-file.

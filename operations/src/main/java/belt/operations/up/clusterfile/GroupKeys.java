@@ -17,9 +17,6 @@ import org.jspecify.annotations.Nullable;
 /// Reads `min` and `max` of machines, and the key `autoscale`.
 final class GroupKeys {
     static final String KEY = "autoscale";
-    private static final List<String> SETTINGS =
-            List.of("controller", "budget", "replacements", "down", "idle");
-    private static final int MAX_REPLACEMENTS = 1000;
     private static final Duration MIN_TIME = Duration.ofSeconds(5);
 
     private GroupKeys() {}
@@ -81,10 +78,14 @@ final class GroupKeys {
         // Automatic volume recovery needs the controller even without groups.
         if (groups.isEmpty()
                 && settings != null
-                && !settings.entries(SETTINGS).keySet().equals(Set.of("controller"))) {
+                && !ClusterFileKeys.AUTOSCALE
+                        .entries(settings)
+                        .keySet()
+                        .equals(Set.of("controller"))) {
             throw settings.bad(YamlProblem.BAD_VALUE, "no group of machines has min or max");
         }
-        Map<String, YamlNode> keys = settings == null ? Map.of() : settings.entries(SETTINGS);
+        Map<String, YamlNode> keys =
+                settings == null ? Map.of() : ClusterFileKeys.AUTOSCALE.entries(settings);
         Optional<Group> paid =
                 groups.stream()
                         .filter(group -> !group.machines().provider().equals("local"))
@@ -123,11 +124,7 @@ final class GroupKeys {
     }
 
     private static boolean isService(String text) {
-        return switch (text) {
-            case "service" -> true;
-            case "foreground" -> false;
-            default -> throw new IllegalArgumentException("expected service or foreground");
-        };
+        return ClusterFileKeys.CONTROLLER.parse(text).equals("service");
     }
 
     private static String budget(String text) {
@@ -139,8 +136,9 @@ final class GroupKeys {
     }
 
     private static int replacements(String text) {
-        if (!text.matches("\\d{1,4}") || Integer.parseInt(text) > MAX_REPLACEMENTS) {
-            throw new IllegalArgumentException("expected a number from 0 to " + MAX_REPLACEMENTS);
+        int max = ClusterFileKeys.REPLACEMENTS.max();
+        if (!text.matches("\\d{1,4}") || Integer.parseInt(text) > max) {
+            throw new IllegalArgumentException("expected a number from 0 to " + max);
         }
         return Integer.parseInt(text);
     }

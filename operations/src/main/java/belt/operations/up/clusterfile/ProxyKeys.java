@@ -17,8 +17,7 @@ final class ProxyKeys {
         if (part == null) {
             return ProxySettings.DEFAULT;
         }
-        Map<String, YamlNode> keys =
-                part.entries(List.of("trusted_proxies", "proxy_protocol", "access_log"));
+        Map<String, YamlNode> keys = ClusterFileKeys.PROXY.entries(part);
         YamlNode log = keys.get("access_log");
         return new ProxySettings(
                 ranges(keys.get("trusted_proxies")),

@@ -20,20 +20,7 @@ import java.util.stream.Stream;
 
 /// Reads one of a cluster file's `services`: the keys of a compose file, and the file's own short ones.
 final class ServiceEntry {
-    /// Where compose has a key of the same name, these keep their meaning: `labels` are the service's.
-    private static final List<String> SHORT =
-            List.of(
-                    "image",
-                    "command",
-                    "runtime",
-                    "replicas",
-                    "mode",
-                    "ports",
-                    "env",
-                    "constraints",
-                    "labels",
-                    "memory",
-                    "cpus");
+    private static final List<String> SHORT = ClusterFileKeys.SERVICE.names();
 
     private final YamlNode part;
     private final Map<String, YamlNode> keys;
@@ -94,7 +81,7 @@ final class ServiceEntry {
     private ServiceSpec with(String key, YamlNode value) {
         return switch (key) {
             case "command" -> service.withCommand(command(value));
-            case "replicas" -> service.withReplicas(value.number(0, 1_000_000));
+            case "replicas" -> service.withReplicas(ClusterFileKeys.REPLICAS.read(value));
             case "ports" ->
                     service.withPorts(
                             value.elements().stream()
@@ -166,19 +153,11 @@ final class ServiceEntry {
     }
 
     private static boolean isExec(String text) {
-        return switch (text) {
-            case "exec" -> true;
-            case "docker" -> false;
-            default -> throw new IllegalArgumentException("expected docker or exec");
-        };
+        return ClusterFileKeys.RUNTIME.parse(text).equals("exec");
     }
 
     private static boolean isGlobal(String text) {
-        return switch (text) {
-            case "global" -> true;
-            case "replicated" -> false;
-            default -> throw new IllegalArgumentException("expected replicated or global");
-        };
+        return ClusterFileKeys.MODE.parse(text).equals("global");
     }
 
     private static long cpus(String text) {

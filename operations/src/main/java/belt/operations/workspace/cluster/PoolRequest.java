@@ -20,9 +20,9 @@ public record PoolRequest(List<Cidr> ranges, OptionalInt maskLength) {
 
     public static final String MASK_KEY = KEY + "-mask-length";
 
-    private static final int DEFAULT_MASK = 24;
-    private static final int MIN_MASK = 9;
-    private static final int MAX_MASK = 29;
+    public static final int DEFAULT_MASK = 24;
+    public static final int MIN_MASK = 9;
+    public static final int MAX_MASK = 29;
 
     private static final List<Cidr> RESERVED =
             Stream.of("0.0.0.0/8", "127.0.0.0/8", "169.254.0.0/16", "224.0.0.0/4")
