@@ -151,6 +151,38 @@ class BrokenWorkersTest {
     }
 
     @Test
+    void withoutALeaderOnlyAFewWorkersAreContacted() throws IOException {
+        write(WORKERS, "census");
+        var inventory =
+                new ClusterState(cluster.folder().resolve(".belt/demo"), Access.READ_WRITE)
+                        .inventory();
+        List<Machine> real = inventory.machines();
+        inventory.put(
+                IntStream.rangeClosed(1, 120)
+                        .mapToObj(i ->
+                                Machine.named("twin" + i, "twin" + i, "hosted", "demo")
+                                        .addresses(List.of(cluster.host("node2").address()))
+                                        .state(MachineState.ACTIVE)
+                                        .build())
+                        .toList());
+        var requests = new CopyOnWriteArrayList<String>();
+        cluster.host("node1").switchOff();
+        cluster.hosts().observe(requests::add);
+        try {
+            assertThat(cluster.belt("up --plan").out).contains("node1");
+            assertThat(requests).filteredOn("GET /_ping"::equals).hasSizeBetween(16, 100);
+
+            requests.clear();
+            assertThat(cluster.belt("stop --plan twin120").err).doesNotContain("has a quorum");
+            assertThat(requests).filteredOn("GET /_ping"::equals).hasSizeBetween(16, 100);
+            assertThat(cluster.belt("stop --plan node1").err)
+                    .contains("has a quorum without node1");
+        } finally {
+            inventory.save(real);
+        }
+    }
+
+    @Test
     void deploymentsContactNoHealthyWorker() throws IOException {
         write(WORKERS, "first");
         assertThat(contactedBy("up")).containsExactly(MANAGER);

@@ -4,6 +4,7 @@ import belt.client.ClusterClient;
 import belt.client.NodeSummary;
 import belt.operations.access.api.Apis;
 import belt.operations.access.api.MachineNodes;
+import belt.operations.access.api.ManagerCensus;
 import belt.operations.access.certificate.CertificateInspector;
 import belt.operations.up.clusterfile.ClusterFile;
 import belt.operations.workspace.cluster.Nodes;
@@ -51,10 +52,11 @@ record MachineSurvey(
                                 machines.stream()
                                         .filter(each -> likely.contains(each.name()))
                                         .toList()));
-        boolean searched =
-                reached.stream().noneMatch(each -> each.manager() && !each.standing().leaderless());
-        if (searched) {
-            reached.addAll(apis.answering(rest));
+        var uncontacted = new HashSet<>(rest.stream().map(Machine::name).toList());
+        if (reached.stream().noneMatch(each -> each.manager() && !each.standing().leaderless())) {
+            ManagerCensus census = apis.census(rest, reached);
+            reached = new ArrayList<>(census.reached());
+            uncontacted.retainAll(census.skipped());
         }
         Optional<ClusterClient> manager =
                 reached.stream()
@@ -64,7 +66,8 @@ record MachineSurvey(
         MachineNodes nodes =
                 manager.map(client -> apis.machineNodes(client.nodes().list()))
                         .orElseGet(() -> MachineNodes.withoutMachines(List.of()));
-        var working = new HashSet<String>();
+        // Workers are judged once the managers have been restored.
+        var working = new HashSet<String>(manager.isEmpty() ? uncontacted : Set.of());
         if (manager.isPresent() && !rest.isEmpty()) {
             Set<String> disconnected = manager.get().sessions().missing();
             Map<String, String> ids = cluster.inventory().nodeIds().of(rest);
@@ -101,9 +104,8 @@ record MachineSurvey(
                                             .filter(node -> !node.ready())
                                             .isPresent())
                             .toList());
-            if (!searched) {
-                reached.addAll(apis.answeringPromptly(doubtful));
-            }
+            doubtful.removeIf(each -> !uncontacted.contains(each.name()));
+            reached.addAll(apis.answeringPromptly(doubtful));
         }
         reached.forEach(each -> working.add(each.machine().name()));
         var managers = new HashSet<String>();

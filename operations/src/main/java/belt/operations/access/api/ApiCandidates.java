@@ -8,6 +8,7 @@ import belt.provider.Machine;
 import belt.provider.MachineState;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -15,7 +16,7 @@ import java.util.function.Supplier;
 /// The machines that a command may call, in order of preference. Holds no state of its own.
 final class ApiCandidates {
     /// A search asks this many machines at once, so their order matters only in a larger cluster.
-    private static final int LIKELY = 16;
+    static final int LIKELY = 16;
 
     private final ClusterState cluster;
     private final Inventory inventory;
@@ -50,13 +51,22 @@ final class ApiCandidates {
         inventory.machines().stream()
                 .filter(machine -> !machine.addresses().isEmpty() && !machine.name().equals(first))
                 .forEach(all::add);
-        if (all.size() > LIKELY) {
-            List<String> managers = targets.knownManagers().get();
-            all.sort(
-                    Comparator.comparing(
-                            each -> !each.name().equals(first) && !managers.contains(each.name())));
+        return managersFirst(all);
+    }
+
+    List<Machine> managersFirst(List<Machine> machines) {
+        if (machines.size() <= LIKELY) {
+            return machines;
         }
-        return all;
+        var first = new HashSet<>(targets.knownManagers().get());
+        cluster.activeHost().ifPresent(first::add);
+        return machines.stream()
+                .sorted(Comparator.comparing(each -> !first.contains(each.name())))
+                .toList();
+    }
+
+    boolean knowsManagers() {
+        return !targets.knownManagers().get().isEmpty();
     }
 
     List<Machine> likely() {

@@ -158,6 +158,14 @@ public final class Apis implements Connections.Kept {
         return pings.answering(machines, patience);
     }
 
+    /// Looks for all managers among these machines without the help of a leader.
+    ///
+    /// @param earlier other machines that have already responded
+    public ManagerCensus census(List<Machine> machines, List<Reached> earlier)
+            throws InterruptedException {
+        return ManagerCensus.take(candidates, pings, machines, earlier);
+    }
+
     /// As {@link #answering}, for machines that are probably broken: each gets only a few seconds.
     public List<Reached> answeringPromptly(List<Machine> machines) throws InterruptedException {
         return pings.answeringPromptly(machines);

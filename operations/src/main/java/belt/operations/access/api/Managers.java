@@ -16,7 +16,7 @@ import java.util.function.Function;
 ///
 /// @param mapping all nodes; empty if no manager answers, without nodes if there is no cluster yet
 /// @param members if no manager answers: the machines that may be in the cluster
-/// @param workers those of them that say themselves that they are workers
+/// @param workers those of them that are workers, by their own report or that of other members
 public record Managers(Optional<MachineNodes> mapping, Set<String> members, Set<String> workers) {
     /// No managers.
     public static final Managers NONE = of(MachineNodes.withoutMachines(List.of()));

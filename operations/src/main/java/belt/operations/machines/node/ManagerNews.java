@@ -105,7 +105,6 @@ public final class ManagerNews {
                         manager.publicAddress());
     }
 
-    /// Without a leader the machines are asked one by one what they are.
     private List<ManagerPlace> managers(ClusterSites sites, List<Machine> running)
             throws InterruptedException {
         try {
@@ -117,7 +116,7 @@ public final class ManagerNews {
         } catch (BeltException e) {
             out.detail("the cluster is not responding: " + e.getMessage());
         }
-        return apis.answering(running).stream()
+        return apis.census(running, List.of()).reached().stream()
                 .filter(Apis.Reached::manager)
                 .map(Apis.Reached::machine)
                 .flatMap(each -> place(sites, each))

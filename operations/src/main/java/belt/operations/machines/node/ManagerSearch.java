@@ -4,6 +4,7 @@ import belt.client.NodeSummary;
 import belt.core.BeltException;
 import belt.operations.access.api.Apis;
 import belt.operations.access.api.MachineNodes;
+import belt.operations.access.api.ManagerCensus;
 import belt.operations.access.api.Managers;
 import belt.operations.machines.creation.ClusterLedger;
 import belt.operations.machines.creation.Creation;
@@ -15,7 +16,6 @@ import belt.operations.workspace.state.ClusterState;
 import belt.provider.Machine;
 import java.nio.file.Files;
 import java.time.InstantSource;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -52,7 +52,7 @@ public final class ManagerSearch {
 
     /// Asks the active node and a few others. If none of them answers the rest is not asked, so a dead cluster causes no long wait.
     ///
-    /// @param thorough whether the rest is asked if some answer and none of them knows
+    /// @param thorough whether the rest is searched if some answer and none of them knows
     private Managers run(boolean thorough) throws InterruptedException {
         List<Machine> nodes = nodes();
         if (nodes.isEmpty()) {
@@ -75,17 +75,27 @@ public final class ManagerSearch {
             return confirmed(listed.get(), followers, apis.answering(followers));
         }
         int asked = Math.min(SOME, nodes.size());
-        var answering = new ArrayList<>(apis.answering(nodes.subList(0, asked)));
+        List<Apis.Reached> answering = apis.answering(nodes.subList(0, asked));
         Optional<List<NodeSummary>> known = findNodes(answering);
-        if (known.isEmpty() && thorough && !answering.isEmpty()) {
-            List<Apis.Reached> rest = apis.answering(nodes.subList(asked, nodes.size()));
-            asked = nodes.size();
-            answering.addAll(rest);
-            known = findNodes(rest);
+        if (known.isPresent()) {
+            return confirmed(known.get(), nodes.subList(0, asked), answering);
         }
-        return known.isPresent()
-                ? confirmed(known.get(), nodes.subList(0, asked), answering)
-                : unknown(nodes, answering);
+        if (!thorough || answering.isEmpty()) {
+            return unknown(nodes, answering, Set.of());
+        }
+        ManagerCensus census = apis.census(nodes.subList(asked, nodes.size()), answering);
+        List<Machine> contacted =
+                nodes.stream().filter(each -> !census.skipped().contains(each.name())).toList();
+        return findNodes(
+                        census.reached().stream()
+                                .filter(each -> !answering.contains(each))
+                                .toList())
+                .map(found -> confirmed(found, contacted, census.reached()))
+                .orElseGet(() ->
+                        unknown(
+                                nodes,
+                                census.reached(),
+                                census.complete() ? census.skipped() : Set.of()));
     }
 
     /// The likeliest managers first: workers that joined by themselves have no certificate.
@@ -141,11 +151,12 @@ public final class ManagerSearch {
                                 .toList()));
     }
 
-    private Managers unknown(List<Machine> nodes, List<Apis.Reached> answering) {
+    private Managers unknown(
+            List<Machine> nodes, List<Apis.Reached> answering, Set<String> otherWorkers) {
         var members = new HashSet<String>();
         nodes.forEach(each -> members.add(each.name()));
         members.removeAll(neverSetUp(nodes));
-        var workers = new HashSet<String>();
+        var workers = new HashSet<>(otherWorkers);
         for (Apis.Reached each : answering) {
             String name = each.machine().name();
             if (each.standing().inactive()) {
