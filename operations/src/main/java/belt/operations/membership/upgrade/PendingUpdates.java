@@ -48,7 +48,7 @@ public record PendingUpdates(NodeProvisioning provisioning, ClusterSsh ssh, int 
         return updates;
     }
 
-    private static Phrase describe(Plan plan) {
+    static Phrase describe(Plan plan) {
         for (Step step : plan.steps()) {
             if (step instanceof Step.InstallBundle(var bundle, _, String base)) {
                 // The checksum is not printed, but ties a saved plan to this build.
@@ -66,7 +66,10 @@ public record PendingUpdates(NodeProvisioning provisioning, ClusterSsh ssh, int 
                                 bundle.sha256());
             }
         }
-        return plan.isEmpty() ? Phrase.NONE : UNKNOWN;
+        // The login account of a first-boot worker joins the socket's group on first use.
+        return plan.steps().stream().allMatch(Step.JoinGroup.class::isInstance)
+                ? Phrase.NONE
+                : UNKNOWN;
     }
 
     /// @param obstacles receives why machines cannot be asked
