@@ -35,6 +35,9 @@ final class NodePlanner {
                     List.of(0, 2, 3),
                     45);
 
+    static final Step DROP_FALLBACK =
+            new Step.Remove(List.of(NodePaths.FALLBACK, NodePaths.REPLACED));
+
     private static final List<String> FILES =
             Stream.concat(
                             Stream.of(
@@ -296,7 +299,7 @@ final class NodePlanner {
             if (!steps.contains(beltd.awaitAnswer())) {
                 steps.add(beltd.awaitAnswer());
             }
-            steps.add(new Step.Remove(List.of(NodePaths.FALLBACK, NodePaths.REPLACED)));
+            steps.add(DROP_FALLBACK);
         }
         removeOldBundles(bundle, fallback.orElse(""));
     }

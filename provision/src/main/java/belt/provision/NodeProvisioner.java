@@ -80,11 +80,15 @@ public final class NodeProvisioner {
     /// Checks a new build of beltd once it responds, while the previous one can still be restored.
     @FunctionalInterface
     public interface BuildTrial {
-        BuildTrial NONE = (_, _) -> {};
+        BuildTrial NONE = (_, _) -> true;
+
+        /// Called for each machine before its build changes.
+        default void prepare() throws InterruptedException {}
 
         /// @param resumed whether an earlier run was interrupted before its build passed
+        /// @return false if a later run has to decide
         /// @throws BeltException.OperationFailed to roll the machine back
-        void await(String machine, boolean resumed) throws InterruptedException;
+        boolean await(String machine, boolean resumed) throws InterruptedException;
     }
 
     /// One machine and its spec.
@@ -276,6 +280,9 @@ public final class NodeProvisioner {
             Listener listener,
             StopRequest stop)
             throws InterruptedException {
+        if (planned.rollback().isPresent()) {
+            trial.prepare();
+        }
         var last = new AtomicReference<@Nullable Step>();
         try {
             Plan plan = planned.plan();
@@ -294,10 +301,13 @@ public final class NodeProvisioner {
                                     events,
                                     stop));
             if (planned.rollback().isPresent()) {
-                trial.await(plan.node(), planned.rollback().get().resumed());
+                boolean passed = trial.await(plan.node(), planned.rollback().get().resumed());
                 last.set(null);
-                var cleanUp =
-                        new Plan(plan.node(), steps.subList(started, steps.size()), List.of());
+                var rest = new ArrayList<>(steps.subList(started, steps.size()));
+                if (!passed && planned.addresses().member()) {
+                    rest.remove(NodePlanner.DROP_FALLBACK);
+                }
+                var cleanUp = new Plan(plan.node(), rest, List.of());
                 notes.addAll(run(session, cleanUp, _ -> {}, stop));
             }
             return notes;

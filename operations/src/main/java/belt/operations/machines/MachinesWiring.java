@@ -224,6 +224,7 @@ public final class MachinesWiring {
         return new NodeProvisioning(
                 context.cluster(),
                 access.ssh(),
+                access.apis(),
                 new ServerCertificates(
                         context.cluster(), workspace.keys(), context.workspace(), context.prompt()),
                 NodeBundles.of(context.environment()),

@@ -4,6 +4,7 @@ import belt.core.Outcome;
 import belt.core.Words;
 import belt.core.spot.SpotLabels;
 import belt.operations.Progress;
+import belt.operations.access.api.Apis;
 import belt.operations.access.ssh.ClusterSsh;
 import belt.operations.machines.creation.Stage;
 import belt.operations.machines.creation.StageLog;
@@ -51,6 +52,7 @@ public final class NodeProvisioning {
 
     private final ClusterState cluster;
     private final ClusterSsh ssh;
+    private final Apis apis;
     private final ServerCertificates certificates;
     private final NodeBundles bundles;
     private final Supplier<NodeProvisioner> provisioner;
@@ -67,13 +69,13 @@ public final class NodeProvisioning {
     private Optional<SystemRelease> system = Optional.empty();
     private Map<String, SystemRelease> systems = Map.of();
     private Function<String, EngineOptions> engineOptions = _ -> EngineOptions.NONE;
-    private NodeProvisioner.BuildTrial trial = NodeProvisioner.BuildTrial.NONE;
     private StageLog log = StageLog.none();
     private Optional<SiteCarriers> carriers = Optional.empty();
 
     public NodeProvisioning(
             ClusterState cluster,
             ClusterSsh ssh,
+            Apis apis,
             ServerCertificates certificates,
             NodeBundles bundles,
             Supplier<NodeProvisioner> provisioner,
@@ -83,6 +85,7 @@ public final class NodeProvisioning {
             Progress progress) {
         this.cluster = cluster;
         this.ssh = ssh;
+        this.apis = apis;
         this.certificates = certificates;
         this.bundles = bundles;
         this.provisioner = provisioner;
@@ -189,18 +192,12 @@ public final class NodeProvisioning {
         return changed;
     }
 
-    /// Rolls back a new build of beltd that fails this trial.
-    public NodeProvisioning withTrial(NodeProvisioner.BuildTrial wanted) {
-        NodeProvisioning changed = copy();
-        changed.trial = wanted;
-        return changed;
-    }
-
     private NodeProvisioning copy() {
         var copy =
                 new NodeProvisioning(
                         cluster,
                         ssh,
+                        apis,
                         certificates,
                         bundles,
                         provisioner,
@@ -218,7 +215,6 @@ public final class NodeProvisioning {
         copy.systems = systems;
         copy.engineOptions = engineOptions;
         copy.log = log;
-        copy.trial = trial;
         copy.carriers = carriers;
         return copy;
     }
@@ -260,6 +256,12 @@ public final class NodeProvisioning {
             throws InterruptedException {
         OperatorCa ca = certificates.operatorCa();
         certificates.ensureClientCertificate();
+        var trial =
+                ReconnectTrial.of(
+                        apis,
+                        machines.stream().map(Machine::name).toList(),
+                        limits.stop(),
+                        limits.reach());
         var specs = new ArrayList<NodeProvisioner.NodeRequest>();
         List<NodeImage> images = images(machines);
         int nodes = Math.max(machines.size(), cluster.inventory().machines().size());

@@ -17,7 +17,6 @@ import belt.operations.workspace.cluster.OperateProblem;
 import belt.operations.workspace.cluster.OutcomeSummary;
 import belt.operations.workspace.invocation.Reporter;
 import belt.provider.Machine;
-import belt.provision.NodeProvisioner.BuildTrial;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
@@ -74,11 +73,6 @@ public final class RecoveryWaiter {
     ///
     /// @return machine → why it failed
     Map<String, BeltException> asNodes(List<Machine> machines) throws InterruptedException {
-        return provision(machines, BuildTrial.NONE);
-    }
-
-    private Map<String, BeltException> provision(List<Machine> machines, BuildTrial trial)
-            throws InterruptedException {
         var failed = new LinkedHashMap<String, BeltException>();
         if (machines.isEmpty()) {
             return failed;
@@ -87,7 +81,6 @@ public final class RecoveryWaiter {
                 provisioning
                         .keepingVersions(daemon == Daemon.KEPT)
                         .restarting(daemon == Daemon.RESTARTED)
-                        .withTrial(trial)
                         .provision(machines)) {
             if (outcome instanceof Outcome.Failed<?>(var name, var problem)) {
                 failed.put(name, problem);
@@ -100,11 +93,7 @@ public final class RecoveryWaiter {
     ///
     /// @param machines members of the cluster
     Map<String, BeltException> asMembers(List<Machine> machines) throws InterruptedException {
-        return awaitReady(machines, asNodes(machines));
-    }
-
-    private Map<String, BeltException> awaitReady(
-            List<Machine> machines, Map<String, BeltException> failed) throws InterruptedException {
+        Map<String, BeltException> failed = asNodes(machines);
         var waiting = new HashSet<String>();
         var reasons = new HashMap<String, String>();
         var workers = new HashSet<String>();
@@ -149,34 +138,24 @@ public final class RecoveryWaiter {
     /// As {@link #asMembers}, for nodes whose containers run on while beltd restarts. The leader is told, so that it does not
     /// replace their tasks if the start is slow.
     Map<String, BeltException> keepingTasks(List<Machine> machines) throws InterruptedException {
-        var trial =
-                new ReconnectTrial(() -> apis.recentManager().sessions().missing(), stop, timeout);
-        trial.expect(announce(machines, RandomId.next()));
-        Map<String, BeltException> failed = awaitReady(machines, provision(machines, trial));
+        announce(machines, RandomId.next());
+        Map<String, BeltException> failed = asMembers(machines);
         announce(machines, null);
         return failed;
     }
 
     /// The update continues without the announcement, which also expires by itself.
-    ///
-    /// @return the node IDs of the workers, by machine name
-    private Map<String, String> announce(List<Machine> machines, @Nullable String restart)
+    private void announce(List<Machine> machines, @Nullable String restart)
             throws InterruptedException {
         UnaryOperator<NodeSpec> edit =
                 spec -> spec.changeOperations(state -> state.withRestart(restart));
-        var workers = new HashMap<String, String>();
         if (machines.isEmpty()) {
-            return workers;
+            return;
         }
         try {
             ClusterClient client = apis.manager().client();
             List<String> names = machines.stream().map(Machine::name).toList();
             MachineNodes mapping = apis.machineNodes(client, names);
-            for (String name : names) {
-                mapping.find(name)
-                        .filter(node -> !node.manager())
-                        .ifPresent(node -> workers.put(name, node.id()));
-            }
             List<Fanout.Job<NodeSummary>> jobs =
                     names.stream()
                             .flatMap(name -> mapping.find(name).stream())
@@ -189,7 +168,6 @@ public final class RecoveryWaiter {
         } catch (BeltException e) {
             out.detail("the leader was not informed about the restart: " + e.getMessage());
         }
-        return workers;
     }
 
     /// Names of machines that are nodes of the cluster; none if it does not answer.
