@@ -14,7 +14,6 @@ import java.util.Map;
 /// Prints a failure on stderr: where, what and the last evidence, with the code at the line's end; belt's own findings;
 /// one command that can be pasted; where to read more. With `-o json` the same as one object.
 public final class FailureReport {
-    private static final int MAX_PATTERN = 100;
     private static final String INDENT = "      ";
 
     private final PrintStream err;
@@ -80,13 +79,7 @@ public final class FailureReport {
         if (nodes.size() <= most) {
             return String.join(", ", nodes);
         }
-        String pattern = NameRanges.of(nodes);
-        return pattern.length() <= MAX_PATTERN
-                ? pattern
-                : String.join(", ", nodes.subList(0, most))
-                        + " and "
-                        + (nodes.size() - most)
-                        + " more";
+        return NameRanges.abbreviate(nodes);
     }
 
     private static Map<String, Object> data(BeltException problem, int exit) {

@@ -42,7 +42,7 @@ final class PlanRanges {
             List<String> text = change.named("").lines();
             List<String> alike = names.getOrDefault(text, List.of());
             if (alike.size() > NameRanges.MAX_LISTED) {
-                combined.add(change.named(NameRanges.summarize(alike)));
+                combined.add(change.named(NameRanges.list(alike)));
                 names.remove(text);
             } else if (!alike.isEmpty()) {
                 combined.add(change);

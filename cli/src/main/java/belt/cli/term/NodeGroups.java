@@ -10,7 +10,6 @@ import java.util.Map;
 /// Collects the nodes that have the same progress message, for one line per message. Not thread-safe.
 final class NodeGroups {
     private static final int MAX_STEPS = 5;
-    private static final int MAX_PATTERN_LENGTH = 100;
 
     private final Map<String, List<String>> nodes = new LinkedHashMap<>();
 
@@ -21,17 +20,9 @@ final class NodeGroups {
     /// Returns the collected lines and forgets them.
     List<String> drain() {
         var lines = new ArrayList<String>();
-        nodes.forEach((message, names) -> lines.add(abbreviate(names) + " " + message));
+        nodes.forEach((message, names) -> lines.add(NameRanges.abbreviate(names) + " " + message));
         nodes.clear();
         return lines;
-    }
-
-    /// Nodes that finish in random order form no ranges.
-    private static String abbreviate(List<String> names) {
-        String pattern = NameRanges.of(names);
-        return pattern.length() <= MAX_PATTERN_LENGTH || names.size() <= NameRanges.MAX_LISTED
-                ? pattern
-                : names.getFirst() + " and " + (names.size() - 1) + " more";
     }
 
     /// The most common steps in progress. The names come last, because a terminal cuts long lines.
@@ -48,7 +39,7 @@ final class NodeGroups {
                             + " ("
                             + step.getValue().size()
                             + "): "
-                            + abbreviate(step.getValue()));
+                            + NameRanges.abbreviate(step.getValue()));
             others -= step.getValue().size();
         }
         if (others > 0) {

@@ -7,8 +7,10 @@ import java.io.InputStream;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /// The output of tasks, as it arrives: the Docker API's multiplexed stream, one frame per line (8 bytes head: stream,
 /// three zeros, length; then the attributes of the task, a space, and the line). Close it to stop.
@@ -19,6 +21,14 @@ public final class LogStream implements AutoCloseable {
     /// @param text without its line end; starts with its timestamp if timestamps were requested
     public record Line(boolean error, String taskId, String nodeId, String text) {}
 
+    /// Why a log is incomplete.
+    ///
+    /// @param nodeIds the nodes that are not available
+    /// @param otherReasons the rest of the managers' report; may be empty
+    public record Gaps(List<String> nodeIds, String otherReasons) {}
+
+    private static final Pattern UNAVAILABLE_NODE =
+            Pattern.compile("node (\\w+) is not available(, )?");
     private static final int HEAD = 8;
     private static final int MAX_LENGTH = 16 << 20;
     private static final String PREFIX = "com.docker.swarm.";
@@ -27,6 +37,7 @@ public final class LogStream implements AutoCloseable {
     private final String place;
     private final boolean timestamps;
     private volatile boolean closed;
+    private String failure = "";
     private String lastAttributes = "";
     private Map<String, String> details = Map.of();
 
@@ -59,7 +70,8 @@ public final class LogStream implements AutoCloseable {
             requireWhole(line, length);
             String text = new String(line, StandardCharsets.UTF_8);
             if (head[0] == 3) {
-                throw new BeltException.OperationFailed(ClientProblem.FAILED, text.strip());
+                failure = text.strip();
+                throw new BeltException.OperationFailed(ClientProblem.FAILED, failure);
             }
             return Optional.of(line(head[0] == 2, text));
         } catch (IOException e) {
@@ -71,6 +83,15 @@ public final class LogStream implements AutoCloseable {
                     place + ": the connection was lost: " + e.getMessage(),
                     e);
         }
+    }
+
+    /// Present after {@link #next} has failed because of unavailable nodes, which the Docker API reports only as text.
+    public Optional<Gaps> findGaps() {
+        List<String> ids =
+                UNAVAILABLE_NODE.matcher(failure).results().map(match -> match.group(1)).toList();
+        String others =
+                UNAVAILABLE_NODE.matcher(failure).replaceAll("").replaceFirst(".*?reasons: ", "");
+        return ids.isEmpty() ? Optional.empty() : Optional.of(new Gaps(ids, others.strip()));
     }
 
     /// A response without a length ends with its connection, even after a failure.

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import belt.client.ScriptedNode.Answer;
 import belt.core.BeltException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -101,7 +102,10 @@ class LogStreamTest {
 
     @Test
     void passesOnWhatTheManagersCouldNotRead() throws Exception {
-        String failure = frame(3, "warning: incomplete log stream: node n2 is not available");
+        String failure =
+                frame(
+                        3,
+                        "warning: incomplete log stream. reasons: node n2 is not available, disk error");
         try (ScriptedNode node = node(Answer.last(CHUNKED + chunk(HELLO) + chunk(failure)));
                 ClusterClient client = node.client();
                 LogStream log =
@@ -110,6 +114,7 @@ class LogStreamTest {
             assertThatThrownBy(log::next)
                     .isInstanceOf(BeltException.OperationFailed.class)
                     .hasMessageContaining("node n2 is not available");
+            assertThat(log.findGaps()).contains(new LogStream.Gaps(List.of("n2"), "disk error"));
         }
     }
 

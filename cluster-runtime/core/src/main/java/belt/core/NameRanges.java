@@ -14,10 +14,33 @@ public final class NameRanges {
     /// Output lists up to this many names individually.
     public static final int MAX_LISTED = 20;
 
+    private static final int MAX_LENGTH = 100;
+    private static final int EXAMPLES = 6;
+
     private NameRanges() {}
 
-    /// The names separated by commas, or their pattern and count if there are many.
+    /// The pattern for a message, which ends with a count if scattered names make it long: `w[3,10,17] and 57 more`. Commands,
+    /// plans and confirmations need the complete {@link #of}.
+    public static String abbreviate(Collection<String> names) {
+        String pattern = of(names);
+        if (pattern.length() <= MAX_LENGTH) {
+            return pattern;
+        }
+        List<String> sorted = names.stream().distinct().sorted(NaturalOrder.INSTANCE).toList();
+        return sorted.size() <= EXAMPLES
+                ? pattern
+                : of(sorted.subList(0, EXAMPLES)) + " and " + (sorted.size() - EXAMPLES) + " more";
+    }
+
+    /// The names separated by commas, or their abbreviated pattern and count if there are many.
     public static String summarize(Collection<String> names) {
+        return names.size() > MAX_LISTED && of(names).length() > MAX_LENGTH
+                ? abbreviate(names)
+                : list(names);
+    }
+
+    /// Like {@link #summarize}, but omits no name.
+    public static String list(Collection<String> names) {
         return names.size() > MAX_LISTED
                 ? of(names) + " (" + names.size() + ")"
                 : String.join(", ", names);

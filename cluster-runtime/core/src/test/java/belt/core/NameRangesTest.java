@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Random;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -48,5 +49,16 @@ class NameRangesTest {
                     .as("seed " + seed)
                     .containsExactlyInAnyOrderElementsOf(names);
         }
+    }
+
+    @Test
+    void abbreviatesOnlyScatteredNames() {
+        List<String> all = IntStream.rangeClosed(1, 3000).mapToObj(i -> "w" + i).toList();
+        List<String> some = IntStream.rangeClosed(1, 60).mapToObj(i -> "w" + 50 * i).toList();
+
+        assertThat(NameRanges.abbreviate(all)).isEqualTo("w[1:3000]");
+        assertThat(NameRanges.summarize(some.reversed()))
+                .isEqualTo("w[50,100,150,200,250,300] and 54 more");
+        assertThat(NameRanges.list(some)).endsWith(",2950,3000] (60)");
     }
 }

@@ -71,7 +71,7 @@ record OrderAdvice(ClusterFile.Machines group, String again) {
                 lines.add(Character.toLowerCase(fix.charAt(0)) + fix.substring(1));
             }
         }
-        lines.add("affected machines: " + NameRanges.of(names));
+        lines.add("affected machines: " + NameRanges.abbreviate(names));
         if (names.size() < group.names().size()) {
             lines.add("to change their size or region, give them a separate entry in the file");
         }

@@ -106,7 +106,7 @@ record TicketOrders(
                     || !(own.isEmpty() || UserDataParts.isReadByCloudInit(own))) {
                 progress.note(
                         "setting up "
-                                + NameRanges.of(step.names())
+                                + NameRanges.abbreviate(step.names())
                                 + " over SSH: the join script does not fit in their user data");
                 declined.add(step);
             } else {

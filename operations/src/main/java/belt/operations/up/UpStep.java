@@ -196,9 +196,7 @@ public sealed interface UpStep extends Step<UpTarget> {
         public PlannedChange planned() {
             // Saved plans compare the names, not the wording.
             return PlannedChange.create(
-                    "image",
-                    image,
-                    Phrase.of("image.load", "on " + NameRanges.summarize(names), names));
+                    "image", image, Phrase.of("image.load", "on " + NameRanges.list(names), names));
         }
 
         @Override

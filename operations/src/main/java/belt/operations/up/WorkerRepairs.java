@@ -74,7 +74,7 @@ public final class WorkerRepairs {
         if (thread != null || names.isEmpty()) {
             return;
         }
-        out.say("repairing " + NameRanges.of(names));
+        out.say("repairing " + NameRanges.abbreviate(names));
         List<Machine> machines = inventory.require(names);
         NodeProvisioning setup = provisioning.get();
         thread = Thread.ofVirtual().name("repair").start(() -> repair(setup, machines));

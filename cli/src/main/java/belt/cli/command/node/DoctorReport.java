@@ -61,7 +61,7 @@ record DoctorReport(Diagnosis diagnosis, List<ClusterProblem> problems) {
             first = false;
             out.line(
                     (finding.nodes().size() > MAX_NAMES
-                                    ? NameRanges.of(finding.nodes())
+                                    ? NameRanges.abbreviate(finding.nodes())
                                     : String.join(", ", finding.nodes()))
                             + ": "
                             + finding.cause().problem());
@@ -97,7 +97,7 @@ record DoctorReport(Diagnosis diagnosis, List<ClusterProblem> problems) {
                 merged.add(
                         lines.size() == 1
                                 ? lines.getFirst()
-                                : NameRanges.of(
+                                : NameRanges.abbreviate(
                                                 lines.stream()
                                                         .map(DoctorReport::firstWord)
                                                         .toList())
@@ -122,7 +122,8 @@ record DoctorReport(Diagnosis diagnosis, List<ClusterProblem> problems) {
                 continue;
             }
             ClusterProblem first = same.getFirst();
-            String names = NameRanges.of(same.stream().map(ClusterProblem::subject).toList());
+            String names =
+                    NameRanges.abbreviate(same.stream().map(ClusterProblem::subject).toList());
             merged.add(
                     new ClusterProblem(
                             first.kind(),

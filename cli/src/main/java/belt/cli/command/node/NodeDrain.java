@@ -77,7 +77,7 @@ final class NodeDrain implements Command {
                     call.out()
                             .say(
                                     "waiting for the tasks on "
-                                            + NameRanges.of(names)
+                                            + NameRanges.abbreviate(names)
                                             + " to start on other nodes");
                     try (var _ = call.interrupts().during(call.again())) {
                         new MembershipWiring(clusterContext)

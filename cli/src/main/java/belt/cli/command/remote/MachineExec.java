@@ -186,7 +186,8 @@ public final class MachineExec {
         call.io().out().flush();
         ends.byCode()
                 .forEach((code, names) ->
-                        call.out().say("exit code " + code + " on " + NameRanges.of(names)));
+                        call.out()
+                                .say("exit code " + code + " on " + NameRanges.abbreviate(names)));
         FailureCards.print(call, FailureGroup.of(result.outcomes()), machines.size());
         return result.untouched();
     }

@@ -13,6 +13,7 @@ import java.io.PrintStream;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -22,14 +23,10 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /// Prints the logs of a task or of several services, each line with the name of its task.
 public final class LogPrinter {
     private static final Duration LIST_INTERVAL = Duration.ofSeconds(2);
-    private static final Pattern UNAVAILABLE_NODE =
-            Pattern.compile("node (\\w+) is not available(, )?");
 
     private final ClusterClient client;
     private final LogClient.Query query;
@@ -167,22 +164,13 @@ public final class LogPrinter {
                 }
             }
         } catch (BeltException.OperationFailed e) {
-            throw withNodeNames(e);
+            throw log.findGaps().map(gaps -> withNodeNames(gaps, e)).orElse(e);
         }
     }
 
-    /// The managers report unavailable nodes in Docker's words, by ID. The exit code remains Docker's.
-    private BeltException withNodeNames(BeltException.OperationFailed failure) {
-        String message = String.valueOf(failure.getMessage());
-        Set<String> ids =
-                UNAVAILABLE_NODE
-                        .matcher(message)
-                        .results()
-                        .map(match -> match.group(1))
-                        .collect(Collectors.toSet());
-        if (ids.isEmpty()) {
-            return failure;
-        }
+    /// The exit code remains Docker's.
+    private BeltException withNodeNames(LogStream.Gaps gaps, BeltException failure) {
+        var ids = new HashSet<>(gaps.nodeIds());
         var names = new ArrayList<String>();
         for (NodeSummary node : client.nodes().list()) {
             if (ids.remove(node.id())) {
@@ -190,12 +178,7 @@ public final class LogPrinter {
             }
         }
         names.addAll(ids);
-        String others =
-                UNAVAILABLE_NODE
-                        .matcher(message)
-                        .replaceAll("")
-                        .replaceFirst(".*?reasons: ", "")
-                        .strip();
+        String others = gaps.otherReasons();
         var named =
                 new BeltException.OperationFailed(
                                 ClientProblem.FAILED,

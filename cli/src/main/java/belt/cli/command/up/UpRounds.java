@@ -161,7 +161,9 @@ final class UpRounds {
     static void warn(Call call, SkippedWorkers skipped) {
         skipped.byReason()
                 .forEach((reason, names) ->
-                        call.out().warnOnce("skipped " + NameRanges.of(names) + ": " + reason));
+                        call.out()
+                                .warnOnce(
+                                        "skipped " + NameRanges.abbreviate(names) + ": " + reason));
     }
 
     private Applied applied() {
@@ -309,7 +311,7 @@ final class UpRounds {
                             "Apply to "
                                     + cluster
                                     + " and remove "
-                                    + NameRanges.summarize(lost)
+                                    + NameRanges.list(lost)
                                     + ", including all data?",
                             Risk.DATA_LOSS);
         }

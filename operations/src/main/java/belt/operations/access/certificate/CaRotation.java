@@ -117,7 +117,7 @@ public final class CaRotation {
     }
 
     private static BeltException late(List<NodeSummary> behind) {
-        String names = NameRanges.of(behind.stream().map(NodeSummary::hostname).toList());
+        String names = NameRanges.abbreviate(behind.stream().map(NodeSummary::hostname).toList());
         var late =
                 new BeltException.StillRunning(
                                 CoreProblem.DEADLINE,

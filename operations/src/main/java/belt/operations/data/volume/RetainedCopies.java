@@ -48,7 +48,7 @@ public record RetainedCopies(Apis apis, VolumeHandover.Factory handovers, Report
                 .forEach((reason, names) ->
                         out.warn(
                                 "cannot list the copies on "
-                                        + NameRanges.of(names)
+                                        + NameRanges.abbreviate(names)
                                         + ": "
                                         + reason));
         return listing.copies();

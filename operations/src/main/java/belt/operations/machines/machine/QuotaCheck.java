@@ -78,7 +78,7 @@ public final class QuotaCheck {
             throw new BeltException.Refused(ProviderProblem.QUOTA, String.join("; ", shortages))
                     .withDetail(
                             "nothing was ordered; ask the provider for a higher limit, or remove machines, or use another region or network\naffected machines: "
-                                    + NameRanges.of(excess))
+                                    + NameRanges.abbreviate(excess))
                     .withRemedy(again);
         }
     }

@@ -40,7 +40,7 @@ public record ExpiredNodes(
         if (expired.isEmpty()) {
             return;
         }
-        String names = NameRanges.of(expired.stream().map(Machine::name).toList());
+        String names = NameRanges.abbreviate(expired.stream().map(Machine::name).toList());
         progress.note("renewing expired node certificates: " + names);
         polling.require(
                 "a leader can renew the expired certificates of " + names,

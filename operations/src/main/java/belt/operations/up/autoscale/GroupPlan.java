@@ -67,7 +67,7 @@ public record GroupPlan(List<GroupStep> steps, Map<String, List<String>> held) {
                                 + " of "
                                 + now.nodes()
                                 + " nodes are down ("
-                                + NameRanges.of(now.down())
+                                + NameRanges.abbreviate(now.down())
                                 + "); it continues when they are back, or removed with belt rm");
                 return;
             }
@@ -108,7 +108,7 @@ public record GroupPlan(List<GroupStep> steps, Map<String, List<String>> held) {
             if (allowed < dead.size()) {
                 held.add(
                         "cannot replace "
-                                + NameRanges.of(names(dead.subList(allowed, dead.size())))
+                                + NameRanges.abbreviate(names(dead.subList(allowed, dead.size())))
                                 + " yet: the limit is "
                                 + now.rules().replacements()
                                 + " per hour");
@@ -189,7 +189,7 @@ public record GroupPlan(List<GroupStep> steps, Map<String, List<String>> held) {
         private void keepDead(List<Member> dead) {
             if (!dead.isEmpty()) {
                 held.add(
-                        NameRanges.of(names(dead))
+                        NameRanges.abbreviate(names(dead))
                                 + " is dead but is kept until a replacement can be bought; belt rm removes it");
             }
         }
@@ -228,7 +228,7 @@ public record GroupPlan(List<GroupStep> steps, Map<String, List<String>> held) {
                         .limit(MAX_REASONS)
                         .forEach(each ->
                                 held.add(
-                                        NameRanges.of(names(each.getValue()))
+                                        NameRanges.abbreviate(names(each.getValue()))
                                                 + " is not needed but was kept: "
                                                 + each.getKey()
                                                 + "; move or delete the data, or remove the machine with belt rm"));
@@ -242,7 +242,7 @@ public record GroupPlan(List<GroupStep> steps, Map<String, List<String>> held) {
                 int going = obstacle.isEmpty() ? idle.size() : Math.clamp(aboveMax, 0, idle.size());
                 if (going < idle.size()) {
                     held.add(
-                            NameRanges.of(names(idle.subList(going, idle.size())))
+                            NameRanges.abbreviate(names(idle.subList(going, idle.size())))
                                     + " is not needed but was kept: "
                                     + obstacle.orElseThrow()
                                     + "; belt rm removes it");
