@@ -179,7 +179,9 @@ final class Up implements Command {
                     .await(
                             applied.stacks(),
                             services,
-                            DeploymentWait.Until.CONVERGED,
+                            applied.skipped().names().isEmpty()
+                                    ? DeploymentWait.Until.CONVERGED
+                                    : DeploymentWait.Until.CONVERGED_ON_LIVE_NODES,
                             applied.changed(),
                             progress);
         }

@@ -28,7 +28,9 @@ public record DeploymentWait(
         STARTED,
         HEALTHY,
         /// All tasks have run for their monitor time.
-        CONVERGED
+        CONVERGED,
+        /// The same, except for services that need a node that is down. The caller reports those nodes.
+        CONVERGED_ON_LIVE_NODES
     }
 
     /// @param plans the executed plans
@@ -61,8 +63,12 @@ public record DeploymentWait(
             boolean changed,
             Progress progress)
             throws InterruptedException {
-        if (until == Until.CONVERGED) {
-            convergence.await(List.copyOf(services), progress, !changed);
+        if (until == Until.CONVERGED || until == Until.CONVERGED_ON_LIVE_NODES) {
+            convergence.await(
+                    List.copyOf(services),
+                    progress,
+                    !changed,
+                    until == Until.CONVERGED_ON_LIVE_NODES);
         } else {
             convergence.awaitUp(
                     services,

@@ -73,6 +73,13 @@ public final class Convergence {
     /// @throws BeltException.OperationFailed if an update stopped because of failures, or if waiting cannot help
     public void await(List<String> services, Progress progress, boolean unchanged)
             throws InterruptedException {
+        await(services, progress, unchanged, false);
+    }
+
+    /// @param skipDownNodes whether a service that needs a node that is down causes only a warning
+    public void await(
+            List<String> services, Progress progress, boolean unchanged, boolean skipDownNodes)
+            throws InterruptedException {
         if (!unchanged) {
             progress.expect(services.size());
         }
@@ -86,7 +93,16 @@ public final class Convergence {
                     ServicePoll poll = poll(waits.stream().map(wait -> wait.name).toList());
                     Iterator<Wait> each = waits.iterator();
                     for (ServiceSummary service : poll.services()) {
-                        if (each.next().isOver(poll, service, progress)) {
+                        Wait wait = each.next();
+                        try {
+                            if (wait.isOver(poll, service, progress)) {
+                                each.remove();
+                            }
+                        } catch (BeltException.OperationFailed e) {
+                            if (!skipDownNodes || !needsDownNode(poll, service)) {
+                                throw e;
+                            }
+                            out.warn(String.valueOf(e.getMessage()));
                             each.remove();
                         }
                     }
@@ -150,11 +166,21 @@ public final class Convergence {
                 });
     }
 
-    /// Whether a service is failing because its node is down.
+    /// Whether a service is failing only because a node is down.
     public boolean isNodeDown(String service) throws InterruptedException {
         ServicePoll poll = poll(List.of(service));
-        return poll.tasksOf(poll.services().getFirst()).verdict(clock.instant()).cause()
-                == ServiceCause.NODE_DOWN;
+        return needsDownNode(poll, poll.services().getFirst());
+    }
+
+    private boolean needsDownNode(ServicePoll poll, ServiceSummary service) {
+        ServiceVerdict verdict = poll.tasksOf(service).verdict(clock.instant());
+        return verdict.isFailing()
+                && verdict.findings().stream()
+                        .map(ServiceVerdict.Finding::cause)
+                        .allMatch(cause ->
+                                cause == ServiceCause.NODE_DOWN
+                                        || (cause == ServiceCause.UNSCHEDULABLE
+                                                && poll.fitsDownNode(service)));
     }
 
     /// Waits for the end of a job's present run, also if it has a schedule.

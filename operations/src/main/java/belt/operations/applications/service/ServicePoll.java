@@ -1,10 +1,15 @@
 package belt.operations.applications.service;
 
 import belt.client.ClusterClient;
+import belt.client.NodeSummary;
 import belt.client.ServiceSummary;
 import belt.client.TaskSamples;
+import belt.model.Availability;
+import belt.model.NodeState;
 import belt.operations.access.api.NodeIndex;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /// What one poll reads about some services. Their tasks and the nodes are read on first use, for all of them.
 ///
@@ -32,5 +37,18 @@ record ServicePoll(
 
     ServiceTasks tasksOf(ServiceSummary service) {
         return ServiceTasks.of(client, nodes, service, tasks.sample(service));
+    }
+
+    /// Whether a node could run another task of the service if it were not down.
+    boolean fitsDownNode(ServiceSummary service) {
+        Set<String> down =
+                nodes.all().stream()
+                        .filter(node ->
+                                node.state() == NodeState.DOWN
+                                        && node.availability() == Availability.ACTIVE)
+                        .map(NodeSummary::hostname)
+                        .collect(Collectors.toSet());
+        return client.services().placement(service).stream()
+                .anyMatch(node -> down.contains(node.hostname()) && node.obstacles().size() == 1);
     }
 }

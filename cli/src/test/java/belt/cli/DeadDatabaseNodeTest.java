@@ -1,0 +1,55 @@
+package belt.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import belt.cli.command.Exit;
+import belt.daemon.testkit.FakeTask;
+import belt.model.NodeId;
+import belt.store.Action;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/// Deployments and rollbacks while the node with a database's volume is down.
+@Tag("full")
+class DeadDatabaseNodeTest {
+    private static final String FILE =
+            """
+            name: shop
+            services:
+              db:
+                image: registry.invalid/app
+                command: %s
+                volumes: ['data:/data']
+                deploy: {update_config: {monitor: 1ms}, placement: {constraints: [node.role==worker]}}
+              web:
+                image: registry.invalid/app
+                command: %s
+                deploy: {mode: global, update_config: {monitor: 1ms}}
+            volumes: {data: {}}
+            """;
+
+@Test
+void theOtherServicesAreUpdatedAndRolledBack() throws Exception {
+try (var cluster = HostedCluster.start(3, "swarm join node1 'node[2:3]'")) {
+Files.writeString(cluster.folder().resolve("belt.yaml"),
+"cluster: demo\nprovider: hosted\nmachines: [{name: node1, role: manager}, {name: 'node[2:3]'}]\nproject: .\n");
+up(cluster, Exit.DONE, "one", "one");
+String dead = cluster.hosts().nodes().tasks().running().stream().filter(FakeTask.ofService("shop_db")).findFirst().orElseThrow().node();
+cluster.host(dead).switchOff();
+Action down = new Action.SetNodeDown(new NodeId(cluster.node(dead).id()), true, "heartbeat failure");
+cluster.hosts().nodes().leader().manager().raft().propose(List.of(down)).join();
+
+assertThat(up(cluster, Exit.PARTLY_FAILED, "one", "two").err).contains("shop_db is not running: its node is down", "shop_web converged", "skipped 1 of 3 nodes");
+assertThat(up(cluster, Exit.PARTLY_FAILED, "two", "three").err).contains("shop_db is not running", "shop_web converged");
+assertThat(cluster.belt(Exit.FAILED, "compose rollback --timeout 25s").err).contains("shop_db is not running");
+}
+}
+
+private static BeltRun up(HostedCluster cluster, int exit, String db, String web) throws IOException {
+Files.writeString(cluster.folder().resolve("compose.yaml"), FILE.formatted(db, web));
+return cluster.belt(exit, "up");
+}
+}
