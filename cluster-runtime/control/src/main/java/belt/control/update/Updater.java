@@ -179,11 +179,10 @@ public final class Updater {
         Task task = slot.flatMap(some -> some.find(worker.task)).orElse(null);
         if (worker.restUntil == null) {
             boolean arrived = task == null || !task.state().before(TaskState.RUNNING);
-            // The task of a global service has no other node, so it never starts once its node is
-            // down.
+            // A task that has lost its node and has no replacement never starts.
             boolean lost =
                     task != null
-                            && slots.global()
+                            && (slots.global() || !decisions.live(task))
                             && orchestratorState.onInvalidNode(slots.service(), task);
             if (!arrived && !lost) {
                 return;
@@ -376,6 +375,7 @@ public final class Updater {
     private void stopStragglers(ServiceSlots slots, UpdateRun run, Slot slot) {
         Worker worker = run.workers.get(slot.key());
         if (worker != null && worker.prefetch == null && !startsFirst(slots, run, slot)) {
+            followMove(slots, worker, slot);
             slot.find(worker.task).ifPresent(next -> stopOthers(slots, slot, next));
         }
     }

@@ -12,12 +12,15 @@ import belt.model.RestartPolicy;
 import belt.model.ServiceId;
 import belt.model.Task;
 import belt.model.TaskState;
+import belt.model.UpdateStatus;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ReplicatedTest {
     private final SteppedCluster cluster = new SteppedCluster();
@@ -242,5 +245,32 @@ class ReplicatedTest {
                         task -> Specs.reserving(task, Specs.resources(1, 1))));
         cluster.settle();
         assertThat(cluster.running(web)).hasSize(5);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"ANY, 3", "NONE, 2"})
+    void completesAnUpdateWhenANodeDiesBeforeItsNewTaskStarts(
+            RestartCondition restart, int running) {
+        var policy = new RestartPolicy(restart, null, 0, null);
+        ServiceId web =
+                cluster.create(
+                        Specs.withTask(
+                                Specs.replicated("web", 3),
+                                task -> Specs.restarting(task, policy)));
+        cluster.settle();
+        cluster.alive.remove(first);
+        cluster.update(web, Specs.withImage(cluster.service(web).spec(), "hello:2"));
+        cluster.pass(Duration.ofSeconds(10));
+        assertThat(cluster.tasks(web))
+                .anyMatch(
+                        task -> first.equals(task.nodeId()) && task.state() == TaskState.ASSIGNED);
+
+        cluster.down(first);
+        cluster.pass(Duration.ofMinutes(2));
+
+        assertThat(cluster.service(web).updateStatus())
+                .extracting(UpdateStatus::state)
+                .isEqualTo(UpdateStatus.State.COMPLETED);
+        assertThat(on(web, second) + on(web, third)).isEqualTo(running);
     }
 }

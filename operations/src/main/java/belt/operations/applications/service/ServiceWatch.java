@@ -81,7 +81,10 @@ public final class ServiceWatch {
                         current.wanted() < 0 ? 1 : current.wanted() - current.completed(),
                         counts,
                         current.bySlot().values().stream()
-                                .anyMatch(task -> task.state() == TaskState.SHUTDOWN),
+                                .anyMatch(task ->
+                                        task.state() == TaskState.SHUTDOWN
+                                                || (task.desired() == TaskState.SHUTDOWN
+                                                        && !hasEnded(task))),
                         history.pendingReason(counts.pending()),
                         history.failures(service.spec(), now.plus(skew), _ -> false))
                 .verdict(now.plus(skew));
