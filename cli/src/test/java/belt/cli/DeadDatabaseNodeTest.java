@@ -17,21 +17,23 @@ import org.junit.jupiter.api.Test;
 /// Deployments and rollbacks while the node with a database's volume is down.
 @Tag("full")
 class DeadDatabaseNodeTest {
-    private static final String FILE =
-            """
-            name: shop
-            services:
-              db:
-                image: registry.invalid/app
-                command: %s
-                volumes: ['data:/data']
-                deploy: {update_config: {monitor: 1ms}, placement: {constraints: [node.role==worker]}}
-              web:
-                image: registry.invalid/app
-                command: %s
-                deploy: {mode: global, update_config: {monitor: 1ms}}
-            volumes: {data: {}}
-            """;
+    private static String composeFile(String db, String web) {
+        return """
+        name: shop
+        services:
+          db:
+            image: registry.invalid/app
+            command: %s
+            volumes: ['data:/data']
+            deploy: {update_config: {monitor: 1ms}, placement: {constraints: [node.role==worker]}}
+          web:
+            image: registry.invalid/app
+            command: %s
+            deploy: {mode: global, update_config: {monitor: 1ms}}
+        volumes: {data: {}}
+        """
+                .formatted(db, web);
+    }
 
     @Test
     void theOtherServicesAreUpdatedAndRolledBack() throws Exception {
@@ -92,7 +94,7 @@ class DeadDatabaseNodeTest {
 
     private static BeltRun up(HostedCluster cluster, int exit, String db, String web)
             throws IOException {
-        Files.writeString(cluster.folder().resolve("compose.yaml"), FILE.formatted(db, web));
+        Files.writeString(cluster.folder().resolve("compose.yaml"), composeFile(db, web));
         return cluster.belt(exit, "up");
     }
 }
