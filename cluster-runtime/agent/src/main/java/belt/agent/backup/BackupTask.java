@@ -1,11 +1,13 @@
 package belt.agent.backup;
 
 import belt.agent.task.TaskWork;
+import belt.core.Deadline;
 import belt.core.shell.PackageScripts;
 import belt.model.StagedCopy;
 import belt.model.TaskOption;
 import belt.model.backup.BackupEvent;
 import belt.model.backup.BackupPlan;
+import belt.model.backup.BackupScope;
 import belt.model.backup.LegacyRepositoryJob;
 import belt.model.backup.RepositoryRequest;
 import belt.model.backup.SnapshotListing;
@@ -16,6 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,6 +31,9 @@ import java.util.stream.Stream;
 record BackupTask(BackupHost host, TaskWork work) {
     /// Limits the damage if the backup itself is what ends beltd.
     private static final int MAX_STARTS = 3;
+
+    private static final Duration SERVICE_TIMEOUT = Duration.ofMinutes(10);
+    private static final Duration IDENTITY_TIMEOUT = Duration.ofSeconds(20);
 
     void run() throws IOException, InterruptedException {
         Optional<RepositoryRequest> request =
@@ -62,6 +68,8 @@ record BackupTask(BackupHost host, TaskWork work) {
                         this::log);
         if (request.isEmpty()) {
             new RepositoryOpener(restic).open(plan, false);
+            awaitServices(restic, plan);
+            awaitIdentities(plan);
             DockerWorkloads workloads = host.workloads(work.id(), programs);
             List<VolumeSnapshot> saved = backUp(restic, plan.exclusion(), workloads);
             if (settings.drill() != null) {
@@ -86,6 +94,34 @@ record BackupTask(BackupHost host, TaskWork work) {
             }
             case FETCH -> fetch(restic, request.get().fetches());
             case NEW_REPOSITORY -> new RepositoryOpener(restic).open(plan, true);
+        }
+    }
+
+    /// After the timeout, the backup continues and reports what is missing.
+    private void awaitServices(Restic restic, BackupPlan plan)
+            throws IOException, InterruptedException {
+        Deadline deadline = restic.programs().within(SERVICE_TIMEOUT).deadline();
+        boolean starting = plan.serviceStarting();
+        if (starting) {
+            log("waiting for the volume's service to start");
+        }
+        while (starting && deadline.pause(Duration.ofSeconds(1))) {
+            starting = restic.leader().plan().serviceStarting();
+        }
+    }
+
+    /// A new volume gets its identity shortly after its first task has started, unless the leader is too old for that.
+    private void awaitIdentities(BackupPlan plan) throws InterruptedException {
+        if (!plan.scope().equals(BackupScope.UNKNOWN)) {
+            Deadline.in(IDENTITY_TIMEOUT)
+                    .await(
+                            Duration.ofSeconds(1),
+                            () ->
+                                    host.volumes().list().volumes().stream()
+                                            .noneMatch(each ->
+                                                    each.identity() == null
+                                                            && plan.volumes()
+                                                                    .contains(each.name())));
         }
     }
 

@@ -136,7 +136,8 @@ final class DirectoryJob implements BackupLeader, Workloads {
                 "data",
                 status,
                 !status.repositoryId().isEmpty(),
-                true);
+                true,
+                false);
     }
 
     @Override

@@ -27,6 +27,8 @@ import belt.store.Proposer;
 import belt.store.Store;
 import belt.store.TxResult;
 import belt.store.View;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -46,6 +48,11 @@ import org.jspecify.annotations.Nullable;
 
 /// Answers the nodes that run backup jobs, and stores their results. Runs on the leader; one lock orders all calls.
 public final class BackupOps {
+    /// A service with this many failed tasks since shortly before a backup is not waited for.
+    private static final int MAX_FAILURES = 3;
+
+    private static final Duration FAILURE_WINDOW = Duration.ofMinutes(5);
+
     private final Store store;
     private final Commit commit;
     private final ReentrantLock lock = new ReentrantLock();
@@ -232,7 +239,34 @@ public final class BackupOps {
                 related.first(),
                 status,
                 !status.repositoryId().isEmpty() || wasUsed(view, task, own.repository()),
-                creators.computeIfAbsent(own.repository(), _ -> task.id()).equals(task.id()));
+                creators.computeIfAbsent(own.repository(), _ -> task.id()).equals(task.id()),
+                members.values().stream()
+                        .anyMatch(member -> isStarting(view, task, member.settings())));
+    }
+
+    /// Whether the service is about to create the volume, or the container for the `before` command.
+    private static boolean isStarting(View view, Task backup, BackupSettings settings) {
+        List<Task> tasks =
+                view.serviceByName(settings.service()).stream()
+                        .flatMap(service -> view.tasksOf(service.id()).stream())
+                        .toList();
+        List<Task> active = tasks.stream().filter(BackupOps::isActive).toList();
+        Instant recently = backup.meta().createdAt().minus(FAILURE_WINDOW);
+        long failures =
+                tasks.stream()
+                        .filter(task ->
+                                task.state() == TaskState.FAILED
+                                        || task.state() == TaskState.REJECTED)
+                        .filter(task -> task.status().at().isAfter(recently))
+                        .count();
+        boolean created =
+                view.claim(settings.volume())
+                        .filter(claim -> claim.identity() != null && !claim.adopting())
+                        .isPresent();
+        return (!created || !settings.before().isEmpty())
+                && !active.isEmpty()
+                && active.stream().noneMatch(task -> task.state() == TaskState.RUNNING)
+                && failures < MAX_FAILURES;
     }
 
     /// A service that has crashed still fails its backup.

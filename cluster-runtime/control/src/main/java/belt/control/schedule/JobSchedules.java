@@ -18,6 +18,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -33,6 +35,9 @@ public final class JobSchedules implements ControlLoop {
     /// How often a run that waits for the last one looks again.
     private static final Duration INTERVAL = Duration.ofSeconds(1);
 
+    /// How often an unfinished backup is checked, and so the minimum time before it is repeated.
+    private static final Duration BACKUP_INTERVAL = Duration.ofSeconds(10);
+
     /// A job that was written further in the future was written by a wrong clock. This exceeds the day by which the log's time may be ahead.
     private static final Duration MAX_CLOCK_ERROR = Duration.ofHours(25);
 
@@ -42,8 +47,13 @@ public final class JobSchedules implements ControlLoop {
     private final Outbox outbox;
     private final InstantSource clock;
     private final Map<ServiceId, Next> jobs = new HashMap<>();
+
+    /// When to check the current run of each backup job, until its outcome is known.
+    private final Map<ServiceId, Instant> backupChecks = new HashMap<>();
+
     private final TrialSuspension trial = new TrialSuspension();
     private @Nullable Store store;
+    private Instant leadingSince = Instant.MIN;
 
     public JobSchedules(Outbox outbox, InstantSource clock) {
         this.outbox = outbox;
@@ -59,6 +69,8 @@ public final class JobSchedules implements ControlLoop {
     public Watch open(Store opened) {
         store = opened;
         jobs.clear();
+        backupChecks.clear();
+        leadingSince = clock.instant();
         return opened.watch(
                 view -> {
                     trial.open(view);
@@ -88,6 +100,9 @@ public final class JobSchedules implements ControlLoop {
     }
 
     private void follow(Service service) {
+        if (service.spec().backup().isPresent()) {
+            backupChecks.put(service.id(), clock.instant().plus(BACKUP_INTERVAL));
+        }
         service.spec()
                 .schedule()
                 .filter(_ -> !service.spec().stopped() && !trial.suspendsSchedule(service))
@@ -103,6 +118,12 @@ public final class JobSchedules implements ControlLoop {
     @Override
     public void decide() {
         Instant now = clock.instant();
+        Map.copyOf(backupChecks)
+                .forEach((job, at) -> {
+                    if (!at.isAfter(now)) {
+                        checkBackup(job, now);
+                    }
+                });
         for (Next next : List.copyOf(jobs.values())) {
             if (next.service().meta().updatedAt().isAfter(now.plus(MAX_CLOCK_ERROR))) {
                 LOG.warn(
@@ -116,7 +137,9 @@ public final class JobSchedules implements ControlLoop {
             }
             Service job = next.service();
             Schedule.Overlap overlap = next.schedule().overlap();
-            if (overlap == Schedule.Overlap.REPLACE || !isRunning(job)) {
+            if (isBackupThat(job, ScheduledBackup::awaitsVolume)) {
+                jobs.put(job.id(), new Next(job, next.schedule(), now.plus(BACKUP_INTERVAL)));
+            } else if (overlap == Schedule.Overlap.REPLACE || !isRunning(job)) {
                 LOG.info("starting a scheduled run of job {}", job.spec().name());
                 write(job.withNextRun());
             } else if (overlap == Schedule.Overlap.SKIP) {
@@ -128,6 +151,31 @@ public final class JobSchedules implements ControlLoop {
                 jobs.put(job.id(), new Next(job, next.schedule(), now.plus(INTERVAL)));
             }
         }
+    }
+
+    private void checkBackup(ServiceId id, Instant now) {
+        backupChecks.remove(id);
+        Next next = jobs.get(id);
+        if (next == null) {
+            return;
+        }
+        Service job = next.service();
+        if (isBackupThat(job, ScheduledBackup::isUnfinished)) {
+            backupChecks.put(id, now.plus(BACKUP_INTERVAL));
+        } else if (isBackupThat(
+                job, backup -> backup.needsRepeating(next.schedule(), leadingSince, now))) {
+            jobs.put(id, new Next(job, next.schedule(), now));
+        }
+    }
+
+    private boolean isBackupThat(Service job, Predicate<ScheduledBackup> condition) {
+        return Objects.requireNonNull(store)
+                .read(view ->
+                        job.spec()
+                                .backup()
+                                .map(settings -> new ScheduledBackup(view, job, settings))
+                                .filter(condition)
+                                .isPresent());
     }
 
     /// The job returns to the loop with this change, or with the one that it conflicts with.
@@ -150,6 +198,8 @@ public final class JobSchedules implements ControlLoop {
 
     @Override
     public @Nullable Instant due() {
-        return jobs.values().stream().map(Next::at).min(Comparator.naturalOrder()).orElse(null);
+        return Stream.concat(jobs.values().stream().map(Next::at), backupChecks.values().stream())
+                .min(Comparator.naturalOrder())
+                .orElse(null);
     }
 }

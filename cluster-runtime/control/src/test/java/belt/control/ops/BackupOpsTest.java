@@ -32,6 +32,7 @@ import belt.model.setting.BackupSettings;
 import belt.model.setting.RunState;
 import belt.pki.ClusterCa;
 import belt.store.Action;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -280,5 +281,35 @@ class BackupOpsTest {
                                 start("logs", "/d", "idle", "")))
                 .extracting(task -> call(task, null).members().getFirst().skipsHook())
                 .containsExactly(false, true, true, false);
+    }
+
+    @Test
+    void theBeforeCommandWaitsForAStartingServiceButNotForACrashingOne() {
+        Task dump = start("data", "/a", "db", "dump");
+        Task files = start("wal", "/b");
+        var db = cluster.store.read(view -> view.serviceByName("db").orElseThrow());
+        cluster.end(cluster.running(db.id()).getFirst(), TaskState.FAILED);
+        cluster.settle();
+        assertThat(call(dump, null).serviceStarting()).isTrue();
+        assertThat(call(files, null).serviceStarting()).isFalse();
+
+        cluster.pass(Duration.ofMinutes(1));
+        assertThat(call(dump, null).serviceStarting()).isFalse();
+
+        cluster.crashingImages.add(db.spec().image());
+        cluster.pass(Duration.ofMinutes(1));
+        assertThat(call(dump, null).serviceStarting()).isFalse();
+    }
+
+    @Test
+    void aBackupWaitsForTheTaskThatCreatesItsVolume() {
+        Task backup = start("new", "/a", "app", "");
+        cluster.alive.remove(node);
+        cluster.create(Specs.mounting("app", Map.of(), List.of("new")));
+        cluster.settle();
+        assertThat(call(backup, null).serviceStarting()).isTrue();
+        cluster.alive.add(node);
+        cluster.settle();
+        assertThat(call(backup, null).serviceStarting()).isFalse();
     }
 }

@@ -6,14 +6,18 @@ import belt.control.Specs;
 import belt.control.SteppedCluster;
 import belt.control.ops.ServiceOps;
 import belt.model.ClusterRestore;
+import belt.model.NodeId;
+import belt.model.RestartCondition;
 import belt.model.RestartPolicy;
 import belt.model.ServiceId;
 import belt.model.ServiceMode;
 import belt.model.ServiceSpec;
 import belt.model.Task;
 import belt.model.TaskId;
+import belt.model.TaskRuntime;
 import belt.model.TaskState;
 import belt.model.schedule.Schedule;
+import belt.model.setting.BackupSettings;
 import belt.store.Action;
 import belt.store.Entry;
 import java.time.Duration;
@@ -24,6 +28,7 @@ import org.junit.jupiter.api.Test;
 
 class JobSchedulesTest {
     private static final Duration HOUR = Duration.ofHours(1);
+    private static final Duration MINUTE = Duration.ofMinutes(1);
 
     private final SteppedCluster cluster = new SteppedCluster();
     private final ServiceOps services =
@@ -198,5 +203,62 @@ class JobSchedulesTest {
         assertThat(cluster.tasks(job))
                 .hasSize(8)
                 .allMatch(task -> task.jobIteration() == 3 && task.state() == TaskState.FAILED);
+    }
+
+    private ServiceId hourlyBackup() {
+        ServiceSpec job =
+                hourly("hello", "skip")
+                        .changeTask(task ->
+                                task.withRuntime(TaskRuntime.EXEC)
+                                        .withRestart(
+                                                RestartPolicy.DEFAULT.withCondition(
+                                                        RestartCondition.NONE)));
+        var settings = new BackupSettings("data", "/backups", 0, "db", "", HOUR, HOUR, HOUR);
+        return cluster.create(job.withSettings(job.settings().withBackup(settings)));
+    }
+
+    private void deployDatabase() {
+        cluster.create(Specs.mounting("db", Map.of(), List.of("data")));
+    }
+
+    @Test
+    void aBackupThatIsDueBeforeItsVolumeExistsRunsAfterwards() {
+        ServiceId job = hourlyBackup();
+        cluster.pass(HOUR);
+        assertThat(runs(job)).isZero();
+        deployDatabase();
+        cluster.pass(MINUTE);
+        assertThat(cluster.running(job)).hasSize(1);
+    }
+
+    @Test
+    void aBackupThatLostItsNodeIsRepeatedOnce() {
+        deployDatabase();
+        ServiceId job = hourlyBackup();
+        cluster.pass(HOUR);
+        NodeId node = cluster.alive.iterator().next();
+        cluster.down(node);
+        cluster.pass(MINUTE.multipliedBy(5));
+        cluster.up(node);
+        cluster.pass(MINUTE);
+        complete(job);
+        cluster.pass(MINUTE);
+        assertThat(runs(job)).isEqualTo(2);
+    }
+
+    @Test
+    void aFailedBackupIsRepeatedOnlyByANewLeader() {
+        deployDatabase();
+        ServiceId job = hourlyBackup();
+        cluster.pass(HOUR);
+        for (int run = 1; run <= 2; run++) {
+            cluster.end(cluster.running(job).getFirst(), TaskState.FAILED);
+            cluster.pass(MINUTE);
+            assertThat(runs(job)).isEqualTo(run);
+            cluster.stopLeading();
+            cluster.lead();
+            cluster.pass(MINUTE);
+        }
+        assertThat(runs(job)).isEqualTo(3);
     }
 }

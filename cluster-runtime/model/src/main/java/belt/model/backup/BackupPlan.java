@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 /// @param status that of the job's own volume
 /// @param repositoryUsed whether the repository is known to have existed
 /// @param mayCreate false while another task of the cluster may be creating the repository
+/// @param serviceStarting whether the backup would fail now because a service that it needs has not started yet
 public record BackupPlan(
         BackupScope scope,
         boolean trial,
@@ -20,7 +21,8 @@ public record BackupPlan(
         String exclusion,
         BackupStatus status,
         boolean repositoryUsed,
-        boolean mayCreate) {
+        boolean mayCreate,
+        boolean serviceStarting) {
     /// @param identity that of the claim; null while a manager is too old to store it
     /// @param skipsHook whether the `before` command cannot run because the operator has stopped or removed its service
     public record Member(
@@ -43,7 +45,8 @@ public record BackupPlan(
                 "",
                 BackupStatus.initial(settings.repository()),
                 false,
-                true);
+                true,
+                false);
     }
 
     public BackupSettings settings() {
