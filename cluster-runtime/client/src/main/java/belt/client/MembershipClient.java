@@ -79,6 +79,13 @@ public final class MembershipClient {
         api.post("/belt/v1/managers", JsonObject.empty().put(managers, "Addresses"));
     }
 
+    /// Frees the port on which a new worker passes its node bundle on.
+    ///
+    /// @throws BeltException.NotFound if the node is too old for this
+    public void stopServingBundle() {
+        api.delete("/belt/v1/bundle-server");
+    }
+
     public void leave(boolean force) {
         api.post("/swarm/leave" + (force ? "?force=1" : ""));
     }

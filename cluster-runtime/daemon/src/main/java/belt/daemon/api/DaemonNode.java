@@ -181,6 +181,11 @@ public final class DaemonNode implements LocalNode {
     }
 
     @Override
+    public void stopServingBundle() {
+        node.stopServingBundle();
+    }
+
+    @Override
     public void suggestManagers(List<String> found) {
         // they are this node's own way to them, whatever their site
         List<ManagerAddress> managers =

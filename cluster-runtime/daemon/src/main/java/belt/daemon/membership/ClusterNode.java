@@ -193,6 +193,10 @@ public final class ClusterNode implements AutoCloseable {
         return nodeRoles.worker();
     }
 
+    public void stopServingBundle() {
+        nodeRoles.stopServingBundle();
+    }
+
     /// Whether an operator's certificate was revoked, by the last list that the leader sent.
     ///
     /// @param serial its serial number, in hexadecimal digits

@@ -23,7 +23,8 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Serves the node bundle with which this worker was set up to machines that boot after it. After an hour the file is deleted and the port is closed. No credential is needed: a bundle
+/// Serves the node bundle with which this worker was set up to machines that boot after it. After an hour, or when a volume move needs
+/// the port, the file is deleted and the port is closed. No credential is needed: a bundle
 /// contains no secrets, and its receiver checks its digest.
 final class NeighbourBundles implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(NeighbourBundles.class);
@@ -34,9 +35,11 @@ final class NeighbourBundles implements AutoCloseable {
     private static final Duration KEPT = Duration.ofHours(1);
 
     private final StreamServer server;
+    private final Path folder;
     private final CountDownLatch closed = new CountDownLatch(1);
 
-    private NeighbourBundles(StreamServer server) {
+    private NeighbourBundles(StreamServer server, Path folder) {
+        this.folder = folder;
         this.server = server;
     }
 
@@ -53,7 +56,9 @@ final class NeighbourBundles implements AutoCloseable {
         try {
             var settings =
                     StreamServer.Settings.of(
-                            new InetSocketAddress("0.0.0.0", PORT), identity, clock);
+                            new InetSocketAddress(config.builtIn().bindAddress(), PORT),
+                            identity,
+                            clock);
             var neighbours =
                     new NeighbourBundles(
                             StreamServer.bind(
@@ -62,8 +67,9 @@ final class NeighbourBundles implements AutoCloseable {
                                     new NoStreams(),
                                     request ->
                                             BundleCache.file(folder, request.path())
-                                                    .map(Downloads.LocalFile::new)));
-            Thread.ofVirtual().name("bundle-expiry").start(() -> neighbours.expire(folder));
+                                                    .map(Downloads.LocalFile::new)),
+                            folder);
+            Thread.ofVirtual().name("bundle-expiry").start(neighbours::expire);
             return Optional.of(neighbours);
         } catch (BeltException.OperationFailed e) {
             LOG.warn("cannot serve the node bundle to other nodes: {}", e.getMessage());
@@ -83,26 +89,37 @@ final class NeighbourBundles implements AutoCloseable {
         }
     }
 
-    private void expire(Path folder) {
+    private void expire() {
         try {
-            if (closed.await(KEPT.toSeconds(), TimeUnit.SECONDS)) {
-                return;
-            }
-            server.close();
-            for (Path file : files(folder)) {
-                Files.delete(file);
+            if (!closed.await(KEPT.toSeconds(), TimeUnit.SECONDS)) {
+                end();
             }
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
+        }
+    }
+
+    /// Frees the port and deletes the bundle. Machines that are still sent here ask a manager again.
+    synchronized void end() {
+        if (closed.getCount() == 0) {
+            return;
+        }
+        close();
+        try {
+            for (Path file : files(folder)) {
+                Files.delete(file);
+            }
         } catch (IOException e) {
             LOG.warn("a node bundle cannot be deleted: {}", e.toString());
         }
     }
 
     @Override
-    public void close() {
-        closed.countDown();
-        server.close();
+    public synchronized void close() {
+        if (closed.getCount() > 0) {
+            closed.countDown();
+            server.close();
+        }
     }
 
     /// A node that takes this one for a manager looks for another one.

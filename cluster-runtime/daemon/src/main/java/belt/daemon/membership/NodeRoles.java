@@ -43,7 +43,7 @@ public final class NodeRoles implements AutoCloseable {
     private final StreamClient client;
     private volatile @Nullable ManagerRole manager;
     private volatile @Nullable WorkerRole worker;
-    private @Nullable NeighbourBundles neighbours;
+    private volatile @Nullable NeighbourBundles neighbours;
     private boolean logLost;
 
     /// @param config supplies the current configuration
@@ -204,6 +204,11 @@ public final class NodeRoles implements AutoCloseable {
             closeNeighbours();
             neighbours = NeighbourBundles.open(config.get(), identity, loops, clock).orElse(null);
         }
+    }
+
+    /// May be called from any thread.
+    void stopServingBundle() {
+        Optional.ofNullable(neighbours).ifPresent(NeighbourBundles::end);
     }
 
     private void closeNeighbours() {

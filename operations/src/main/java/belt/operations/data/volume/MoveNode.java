@@ -119,6 +119,11 @@ public record MoveNode(
 
     /// Offers directories to another node: directly if it can connect, otherwise through this machine.
     RsyncLink offer(List<String> directories, MoveNode target) throws InterruptedException {
+        try {
+            api().membership().stopServingBundle();
+        } catch (BeltException.NotFound _) {
+            out.detail(name() + " is too old to free port " + ClusterPorts.PROBES + " on request");
+        }
         List<String> addresses =
                 Stream.of(node.address(), machine.network().publicAddress())
                         .filter(each -> !each.isEmpty())

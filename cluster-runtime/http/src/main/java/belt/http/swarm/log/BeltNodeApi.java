@@ -29,7 +29,16 @@ public final class BeltNodeApi {
         router.on(Permission.READ, "GET", "/belt/v1/node", (exchange, _) -> node(exchange))
                 .on(Permission.READ, "GET", "/belt/v1/raft", (exchange, _) -> raft(exchange))
                 .on("GET", "/belt/v1/logs", (exchange, _) -> logs(exchange))
-                .on("POST", "/belt/v1/managers", (exchange, _) -> managers(exchange));
+                .on("POST", "/belt/v1/managers", (exchange, _) -> managers(exchange))
+                .on(
+                        "DELETE",
+                        "/belt/v1/bundle-server",
+                        (exchange, _) -> stopServingBundle(exchange));
+    }
+
+    private void stopServingBundle(Exchange exchange) {
+        local.stopServingBundle();
+        exchange.empty(200);
     }
 
     private void managers(Exchange exchange) throws IOException, InterruptedException {

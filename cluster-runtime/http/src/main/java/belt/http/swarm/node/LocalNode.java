@@ -187,6 +187,9 @@ public interface LocalNode {
     /// @param addresses `host:port`
     default void suggestManagers(List<String> addresses) {}
 
+    /// Frees the port on which a new worker passes its node bundle on.
+    default void stopServingBundle() {}
+
     /// Writes the daemon's own metrics for `/metrics`.
     default void measure(MetricsText text) {}
 
