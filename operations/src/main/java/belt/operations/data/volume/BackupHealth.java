@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param snapshot the last good snapshot of the volume's present data; empty if there is none, or an older node took it
 /// @param time when the last good backup was made
+/// @param earlierTime when the last good backup was made, if the data was replaced since
 /// @param problem a sentence for the operator; empty if there is nothing to attend to
 /// @param drill empty if the volume has no restore drill
 public record BackupHealth(
@@ -32,6 +33,7 @@ public record BackupHealth(
         State state,
         String snapshot,
         Optional<Instant> time,
+        Optional<Instant> earlierTime,
         Optional<Instant> checkedAt,
         String problem,
         Optional<Drill> drill) {
@@ -143,6 +145,8 @@ public record BackupHealth(
                                 sameData ? "%.8s".formatted(result.snapshot()) : "",
                                 time.filter(_ -> sameData)
                                         .map(each -> each.truncatedTo(ChronoUnit.SECONDS)),
+                                time.filter(_ -> !sameData)
+                                        .map(each -> each.truncatedTo(ChronoUnit.SECONDS)),
                                 result.checkedAt(),
                                 problem,
                                 drill);
@@ -223,12 +227,18 @@ public record BackupHealth(
                                 + " is from "
                                 + at
                                 + (snapshot.isEmpty() ? "" : ", snapshot " + snapshot))
+                .or(() ->
+                        earlierTime.map(at ->
+                                "the data of %s was replaced after its last backup at %s"
+                                        .formatted(volume, at)))
                 .orElse("volume " + volume + " has no good backup yet");
     }
 
     /// For a table.
     public String text() {
-        return time.map(Instant::toString).orElse("never")
+        return time.map(Instant::toString)
+                        .or(() -> earlierTime.map(at -> at + " (earlier data)"))
+                        .orElse("never")
                 + (state == State.OK || state == State.NONE
                         ? ""
                         : (state == State.FAILED ? " (last run " : " (") + state.word() + ")");

@@ -88,7 +88,9 @@ class BackupHealthTest {
 
     @Test
     void theBackupOfReplacedDataDoesNotCount() {
-        assertThat(health(VolumeIdentity.create(), 1, "complete", "").text()).isEqualTo("never");
+        BackupHealth health = health(VolumeIdentity.create(), 1, "complete", "");
+        assertThat(health.text()).isEqualTo(GOOD + " (earlier data)");
+        assertThat(health.data()).containsEntry("state", "none").containsEntry("time", "");
     }
 
     @Test
