@@ -62,7 +62,7 @@ public record GroupsPart(
             var service = controllers.of(file, recovers);
             List<String> lacking = service.lacking(file, now);
             if (!lacking.isEmpty() || !service.isCurrent(now)) {
-                steps.add(new UpStep.RunController(service, lacking));
+                steps.add(new UpStep.RunController(service, lacking, !rules.groups().isEmpty()));
             }
         } else if (now.services().containsKey(GroupLabels.SERVICE)) {
             steps.addFirst(new UpStep.EndController());

@@ -523,14 +523,19 @@ public sealed interface UpStep extends Step<UpTarget> {
     /// Runs the controller of groups as a service.
     ///
     /// @param managers those that lack its program
-    record RunController(ControllerService service, List<String> managers) implements UpStep {
+    /// @param hasGroups whether there are groups of machines to heal and scale
+    record RunController(ControllerService service, List<String> managers, boolean hasGroups)
+            implements UpStep {
         @Override
         public PlannedChange planned() {
             return PlannedChange.update(
                     "service",
                     GroupLabels.SERVICE,
                     Phrase.note(
-                            "runs on a manager, with your credentials as a secret; buys and removes machines by itself"));
+                            "runs on a manager, with your credentials as a secret; "
+                                    + (hasGroups
+                                            ? "buys and removes machines by itself"
+                                            : "checks that a machine is off before its volumes are recovered")));
         }
 
         @Override

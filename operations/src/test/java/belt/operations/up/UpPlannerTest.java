@@ -476,4 +476,13 @@ class UpPlannerTest {
                 .isInstanceOf(BeltException.InvalidInput.class)
                 .hasMessageContaining(reason);
     }
+
+    @Test
+    @SuppressWarnings("NullAway") // planning does not use the service
+    void onlyAControllerWithGroupsIsSaidToBuyMachines() {
+        assertThat(new UpStep.RunController(null, List.of(), true).planned().detail().text())
+                .contains("buys");
+        assertThat(new UpStep.RunController(null, List.of(), false).planned().detail().text())
+                .doesNotContain("buys");
+    }
 }
