@@ -13,8 +13,8 @@ record SiteScenarios(SiteCluster site, SiteTraffic traffic, SoftAssertions softl
     /// The TTL in `belt.yaml`, plus 45 seconds.
     private static final Duration MAX_OUTAGE = Duration.ofSeconds(10 + 45);
 
-    /// Several times what a recovery takes to start once its node is down.
-    private static final Duration PARTITION = Duration.ofSeconds(75);
+    /// Longer than a recovery takes to start once its node is down.
+    private static final Duration PARTITION = Duration.ofSeconds(45);
 
     private static final Duration STEADY = Duration.ofSeconds(15);
 
@@ -38,17 +38,21 @@ record SiteScenarios(SiteCluster site, SiteTraffic traffic, SoftAssertions softl
                             .findFirst()
                             .orElseThrow();
             remaining.remove(node);
-            restorePower(cutPower(node));
+            boolean database = site.nodesRunning("shop_db").contains(node);
+            report("%s loses power".formatted(describe(node)));
+            restorePower(cutPower(node, database, database ? lastSnapshot() : Instant.MIN));
         }
     }
 
-    /// The interrupted backup leaves a task and a repository lock behind, which must not block the next one.
+    /// The interrupted backup leaves a task and possibly a repository lock behind, which must not block the next one.
     void cutPowerDuringBackup() throws InterruptedException {
         String node = site.nodesRunning("shop_db").getFirst();
+        // Nothing slow may come between the start of the backup and the cut.
+        Instant snapshot = lastSnapshot();
+        report("%s loses power during its next backup".formatted(describe(node)));
         awaitBackupOn(List.of());
         awaitBackupOn(List.of(node));
-        PowerCut cut = cutPower(node);
-        awaitBackupOn(site.nodesRunning("shop_db"));
+        PowerCut cut = cutPower(node, true, snapshot);
         Operator.await("a new snapshot", this::lastSnapshot, cut.time()::isBefore);
         restorePower(cut);
     }
@@ -58,10 +62,9 @@ record SiteScenarios(SiteCluster site, SiteTraffic traffic, SoftAssertions softl
                 "the nodes with a backup task", () -> site.nodesRunning("shop_data-backup"), nodes);
     }
 
-    private PowerCut cutPower(String node) throws InterruptedException {
-        boolean database = site.nodesRunning("shop_db").contains(node);
-        Instant snapshot = database ? lastSnapshot() : Instant.MIN;
-        report("%s loses power".formatted(describe(node)));
+    /// @param snapshot the time of the oldest snapshot from which the database may return
+    private PowerCut cutPower(String node, boolean database, Instant snapshot)
+            throws InterruptedException {
         site.setPower(node, false);
         Instant cut = Instant.now();
         awaitDown(node);
@@ -170,7 +173,8 @@ record SiteScenarios(SiteCluster site, SiteTraffic traffic, SoftAssertions softl
                                 """
                                         .formatted(node));
         System.out.println(output);
-        softly.assertThat(output).doesNotContain("cannot run the autoscaler");
+        // After the handover, belt up has no controller to install.
+        softly.assertThat(output).doesNotContain("cannot run the autoscaler", "runs on a manager");
         checkNothingLost("the replacement of " + node, started);
     }
 
