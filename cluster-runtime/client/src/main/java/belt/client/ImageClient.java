@@ -40,6 +40,21 @@ public final class ImageClient {
                 api.object(api.send("GET", path, NOTHING, registryAuth(login)).body()));
     }
 
+    /// Has a node get the images of a service, with the service's registry login.
+    ///
+    /// @return false while the pull is running
+    /// @throws BeltException.Conflict if it has failed
+    /// @throws BeltException.NotFound if the leader is too old for this
+    public boolean prefetch(String serviceId, String nodeId) {
+        return api.object(
+                        api.post(
+                                "/belt/v1/services/"
+                                        + word(serviceId)
+                                        + "/prefetch?node="
+                                        + word(nodeId)))
+                .flag("Ready");
+    }
+
     /// The images that the cluster keeps itself.
     public List<ClusterImageSummary> list() {
         return api.requireSupport(() -> api.getList("/belt/v1/images")).stream()

@@ -18,6 +18,7 @@ import belt.control.roles.RaftMembership;
 import belt.control.scheduler.PlacementReport;
 import belt.control.scheduler.Rebalancing;
 import belt.control.slot.DirtyCheck;
+import belt.control.slot.ImagePreparer;
 import belt.control.slot.TaskMoves;
 import belt.core.Bytes;
 import belt.core.Secret;
@@ -52,6 +53,7 @@ import belt.model.TaskId;
 import belt.model.Usage;
 import belt.model.health.ClusterProblem;
 import belt.model.health.ServiceVerdict;
+import belt.spec.ApiError;
 import belt.store.StateLabels;
 import belt.store.View;
 import java.time.Duration;
@@ -60,6 +62,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 
 /// The changes that the API can make, on the leader.
 public final class DaemonControl implements ClusterControl {
@@ -163,6 +166,26 @@ public final class DaemonControl implements ClusterControl {
     @Override
     public Optional<String> findScalingState(ServiceId service) {
         return role.leader().flatMap(leader -> leader.findScalingState(service));
+    }
+
+    @Override
+    public boolean prepareImages(NodeId node, ServiceSpec spec) {
+        Optional<LeaderRole> leader = role.leader();
+        if (leader.isEmpty()) {
+            return false;
+        }
+        ImagePreparer.Result result =
+                leader.get()
+                        .images()
+                        .prepare(node, spec, 0)
+                        .toCompletableFuture()
+                        .completeOnTimeout(
+                                new ImagePreparer.Result.Unanswered(), 3, TimeUnit.SECONDS)
+                        .join();
+        if (result instanceof ImagePreparer.Result.Failed(String reason)) {
+            throw new ApiError(409, reason);
+        }
+        return result instanceof ImagePreparer.Result.Ready;
     }
 
     @Override

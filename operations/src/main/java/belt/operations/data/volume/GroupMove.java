@@ -83,6 +83,7 @@ public final class GroupMove {
         for (ClaimedVolume volume : group) {
             inspect(volume, identities);
         }
+        handover.requireImages();
         source.installRsync();
         target.installRsync();
         try (RsyncLink link = source.offer(parts.stream().map(Part::directory).toList(), target)) {

@@ -113,6 +113,7 @@ public final class VolumeHandover {
     /// @return the volumes that staged copies have replaced, with their previous claims
     List<ClaimedVolume> commit(Work work) throws InterruptedException {
         stop.check();
+        requireImages();
         List<ClaimedVolume> current = readAgain();
         requireNoForeignWriter();
         if (!services().isEmpty()) {
@@ -148,6 +149,11 @@ public final class VolumeHandover {
             }
         }
         return current.stream().filter(each -> copies.containsKey(each.name())).toList();
+    }
+
+    /// @throws BeltException.Refused if the target cannot get the image of a running service
+    void requireImages() throws InterruptedException {
+        new TargetImages(apis, polling, target).require(group);
     }
 
     /// @throws BeltException.Refused if another container on the target would keep the tasks from starting there

@@ -234,7 +234,7 @@ public record VolumeMove(ClaimedVolume volume, String to) {
     }
 
     /// The companions that run on the volume's node.
-    private static Stream<ServiceSummary> followers(ClusterClient manager, ClaimedVolume volume) {
+    static Stream<ServiceSummary> followers(ClusterClient manager, ClaimedVolume volume) {
         if (volume.companions().isEmpty() || !volume.reachable()) {
             return Stream.empty();
         }

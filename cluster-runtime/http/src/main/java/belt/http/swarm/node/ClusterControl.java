@@ -89,6 +89,12 @@ public interface ClusterControl {
     /// Asks nodes what is on their disks now; omits those that do not answer.
     Map<NodeId, NodeVolumes> surveyVolumes(Set<NodeId> nodes) throws InterruptedException;
 
+    /// Has a node get the images of a spec, and waits a few seconds for them. A repeated call joins the running pull.
+    ///
+    /// @return whether the node has them
+    /// @throws belt.spec.ApiError if the pull has failed
+    boolean prepareImages(NodeId node, ServiceSpec spec);
+
     /// Sends queries to nodes, all at once.
     ///
     /// @return the replies by the index of their query; none for a node that is too old

@@ -13,6 +13,7 @@ import belt.model.ClaimChange;
 import belt.model.Node;
 import belt.model.NodeId;
 import belt.model.NodeVolumes;
+import belt.model.Service;
 import belt.model.StoredResource;
 import belt.model.VolumeClaim;
 import belt.spec.ApiError;
@@ -45,6 +46,11 @@ public final class ClaimsApi {
                         "/belt/v1/node-volumes/live",
                         gate.onLeader(ClaimsApi::survey))
                 .on(Permission.DEPLOY, "POST", PATH, gate.onLeader(ClaimsApi::putAll))
+                .on(
+                        Permission.DEPLOY,
+                        "POST",
+                        "/belt/v1/services/{id}/prefetch",
+                        gate.onLeader(ClaimsApi::prefetch))
                 .on(Permission.DEPLOY, "PUT", PATH + "/{volume}", gate.onLeader(ClaimsApi::put))
                 .on(
                         Permission.DEPLOY,
@@ -95,6 +101,18 @@ public final class ClaimsApi {
                                             o.text("NodeID", each.getKey().value());
                                             VolumeJson.writeVolumes(o, each.getValue());
                                         })));
+    }
+
+    /// Brings the images of a service to the node that is about to get its claims.
+    private static void prefetch(
+            Exchange exchange, List<String> parts, LocalNode.Standing.Leading leading) {
+        Service service = leading.store().read(view -> Lookup.service(view, parts.getFirst()));
+        Node node = leading.store().read(view -> Lookup.node(view, exchange.query().text("node")));
+        // An older node leaves the pull to the task.
+        boolean ready =
+                !node.description().knowsRegistryImages()
+                        || leading.control().prepareImages(node.id(), service.spec());
+        exchange.json(200, json -> json.object(o -> o.flag("Ready", ready)));
     }
 
     private static void put(
