@@ -57,7 +57,7 @@ def favor_managers() -> None:
     """The real machines share one control group. By default, it gets no more CPU time than a single thread of the simulator."""
     unified = pathlib.Path("/sys/fs/cgroup/cgroup.controllers").exists()
     setting = pathlib.Path("/sys/fs/cgroup", "belt-local/cpu.weight" if unified else "cpu/belt-local/cpu.shares")
-    setting.parent.mkdir(exist_ok=True)
+    (setting.parent / "keep").mkdir(parents=True, exist_ok=True)  # belt removes the group when it is empty
     setting.write_text("800" if unified else "8192")
 
 

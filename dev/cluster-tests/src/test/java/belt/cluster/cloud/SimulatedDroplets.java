@@ -75,8 +75,11 @@ final class SimulatedDroplets {
 
     private void follow() {
         try (var events = new PrintStream(farm.getOutputStream(), true, StandardCharsets.UTF_8)) {
+            Duration pause;
             do {
                 List<CloudGuest> all = cloud.get();
+                // Listing thousands of droplets takes CPU time from the cluster.
+                pause = POLL_INTERVAL.multipliedBy(1 + all.size() / 1000);
                 others =
                         all.stream()
                                 .filter(each -> !isSimulated(each.seed().hostName()))
@@ -88,7 +91,7 @@ final class SimulatedDroplets {
                                         each.powered() && isSimulated(each.seed().hostName()))
                                 .toList(),
                         events);
-            } while (!farm.waitFor(POLL_INTERVAL));
+            } while (!farm.waitFor(pause));
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
