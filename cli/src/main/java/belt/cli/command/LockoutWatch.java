@@ -33,6 +33,9 @@ public final class LockoutWatch implements Connections.Kept {
     private volatile Optional<String> cluster;
     private volatile Optional<Lockout> lockout = Optional.empty();
 
+    /// The command's own object, which parses an unchanged inventory only once.
+    private volatile Optional<ClusterState> opened = Optional.empty();
+
     private LockoutWatch(Call call) {
         this.call = call;
         this.cluster = call.find(Globals.CONTEXT);
@@ -55,6 +58,7 @@ public final class LockoutWatch implements Connections.Kept {
     /// @throws BeltException.Unreachable if the operator is locked out
     public void requireAccess(ClusterState state) throws InterruptedException {
         cluster = Optional.of(state.name());
+        opened = Optional.of(state);
         lockout = find(state);
         if (lockout.isPresent()) {
             throw lockout.get().failure();
@@ -72,7 +76,7 @@ public final class LockoutWatch implements Connections.Kept {
                     wait = INTERVAL) {
                 Optional<ClusterState> current = call.workspace().findCurrent(cluster);
                 if (!current.map(ClusterState::folder).equals(state.map(ClusterState::folder))) {
-                    state = current; // the same object parses an unchanged inventory only once
+                    state = current.isPresent() && opened.isPresent() ? opened : current;
                 }
                 Set<String> running =
                         state.stream()

@@ -114,13 +114,14 @@ final class Up implements Command {
             }
         }
         boolean fresh = !call.workspace().clusters().contains(file.name());
-        if (fresh) {
+        ClusterState existing = fresh ? null : call.workspace().require(file.name());
+        if (existing == null) {
             compose.requireNoClusterBase();
             Feasibility.check(file.largest(), CurrentState.NOTHING); // before anything is made
             new UpWiring(call.invocation()).namesakeCheck(file).check(file);
         } else {
-            new AccessWiring(call.invocation(), existing(call, file)).folderRefresh().run();
-            LockoutWatch.of(call).requireAccess(existing(call, file));
+            new AccessWiring(call.invocation(), existing).folderRefresh().run();
+            LockoutWatch.of(call).requireAccess(existing);
         }
 
         ComposePart.findProject(call.io().environment(), file)
@@ -135,9 +136,9 @@ final class Up implements Command {
             }
         }
         ClusterContext context =
-                fresh
+                existing == null
                         ? begin(call, file)
-                        : ClusterContext.of(call.invocation(), existing(call, file));
+                        : ClusterContext.of(call.invocation(), existing);
         Optional<UpRounds.Applied> applied =
                 LockedRun.toPlan(call, context, FileArgument.holder(call))
                         .continuedBy(call.again())
@@ -205,10 +206,6 @@ final class Up implements Command {
         return fresh
                 ? file.sized(Set.of())
                 : new UpWiring(context).groups().sized(file, call.access().writes());
-    }
-
-    private static ClusterState existing(Call call, ClusterFile file) {
-        return call.workspace().require(file.name());
     }
 
     private static ClusterContext begin(Call call, ClusterFile file) {

@@ -68,13 +68,24 @@ record Agreed(Mark mark, Map<String, String> digests, Map<String, List<String>> 
         }
     }
 
+    /// The digest of the directory's files when the mirror last had all their content. Empty if this state has changed since then.
+    static String pushedSources(ClusterState cluster) {
+        return parse(lines(cluster).findFirst().orElse("")).text("sources");
+    }
+
     void save(ClusterState cluster) {
+        save(cluster, "");
+    }
+
+    /// @param sources see {@link #pushedSources}
+    void save(ClusterState cluster, String sources) {
         JsonObject first =
                 JsonObject.empty()
                         .put(1L, "format")
                         .put(mark.epoch(), "epoch")
                         .put(mark.revision(), "revision")
-                        .put(mark.managers(), "managers");
+                        .put(mark.managers(), "managers")
+                        .put(sources, "sources");
         cluster.write(
                 FILE,
                 first + "\n" + JsonObject.empty().put(digests, "digests").put(sent, "sent") + "\n");

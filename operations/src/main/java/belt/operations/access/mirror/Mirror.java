@@ -3,6 +3,7 @@ package belt.operations.access.mirror;
 import belt.client.mirror.MirrorParts;
 import belt.core.Bytes;
 import belt.core.RandomId;
+import belt.core.Sha256;
 import belt.operations.workspace.cluster.LentKeys;
 import belt.operations.workspace.cluster.RetiredKeys;
 import belt.operations.workspace.invocation.Reporter;
@@ -163,6 +164,25 @@ final class Mirror {
         if (List.of(managers, sources, cluster.read(Agreed.FILE)).equals(pushed)) {
             return;
         }
+        String digest = digestOf(managers, sources);
+        if (!digest.equals(Agreed.pushedSources(cluster))) {
+            Agreed agreed = sendChanges(managers, write);
+            // The command may have changed a file after it was hashed.
+            boolean unchanged = sources.equals(folder.sources());
+            agreed.save(cluster, unchanged ? digest : "");
+            if (!unchanged) {
+                return;
+            }
+        }
+        pushed = List.of(managers, sources, cluster.read(Agreed.FILE));
+    }
+
+    private String digestOf(List<String> managers, Map<String, String> sources) {
+        return Sha256.ofText(
+                share + " " + managers + " " + new TreeMap<>(Agreed.digestsOf(sources)));
+    }
+
+    private Agreed sendChanges(List<String> managers, ToLongFunction<Map<String, Bytes>> write) {
         Agreed agreed = Agreed.of(cluster);
         Map<String, String> own = folder.read();
         Map<String, String> digests = Agreed.digestsOf(own);
@@ -184,10 +204,7 @@ final class Mirror {
                             write);
         }
         var mark = new Agreed.Mark(agreed.mark().epoch(), revision, managers);
-        if (!mark.equals(agreed.mark())) {
-            new Agreed(mark, digests, Map.of()).save(cluster);
-        }
-        pushed = List.of(managers, sources, cluster.read(Agreed.FILE));
+        return mark.equals(agreed.mark()) ? agreed : new Agreed(mark, digests, Map.of());
     }
 
     /// No key is ever removed from the mirror, and no retired key is sent. Machines accept the SSH key that the mirror received first,

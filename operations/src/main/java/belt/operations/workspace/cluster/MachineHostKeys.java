@@ -53,6 +53,9 @@ public final class MachineHostKeys {
             Collection<Machine> machines, Function<String, Optional<NodeSummary>> nodes) {
         cluster.access().require("pin host keys");
         KnownHosts known = knownHosts();
+        if (!known.mayHaveFirstBootKeys()) {
+            return;
+        }
         var own = new LinkedHashMap<SshTarget, SshPublicKey>();
         for (Machine machine : machines) {
             nodes.apply(machine.name())

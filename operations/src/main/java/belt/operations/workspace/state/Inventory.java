@@ -16,6 +16,7 @@ import java.time.DateTimeException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -214,8 +215,8 @@ public final class Inventory {
     ///
     /// @throws BeltException.NotFound for the first that does not exist, naming the nearest ones
     public List<Machine> require(Collection<String> names) {
-        Map<String, Machine> found = find(Set.copyOf(names));
-        if (found.size() < Set.copyOf(names).size()) {
+        Map<String, Machine> found = find(new HashSet<>(names));
+        if (!found.keySet().containsAll(names)) {
             machines().forEach(machine -> found.putIfAbsent(machine.name(), machine));
         }
         var machines = new ArrayList<Machine>();
@@ -233,6 +234,15 @@ public final class Inventory {
     private Map<String, Machine> find(Set<String> names) {
         var found = new HashMap<String, Machine>();
         byte[] bytes = StateFiles.readBytes(file).orElse(new byte[0]);
+        Parsed last = parsed;
+        if (last != null && last.content().equals(ByteBuffer.wrap(bytes))) {
+            for (Machine machine : last.reading().machines()) {
+                if (names.contains(machine.name())) {
+                    found.putIfAbsent(machine.name(), machine);
+                }
+            }
+            return found;
+        }
         var reader = new JsonReader(bytes, 0, bytes.length);
         for (int start = 0, end; start < bytes.length; start = end + 1) {
             end = endOfLine(bytes, start);

@@ -125,6 +125,21 @@ class MirrorTest {
         return cluster.inventory().machines().stream().map(Machine::id).toList();
     }
 
+    @Test
+    void changeThatWasUndoneAfterAPushIsSentToo() {
+        List<ClusterState> folders = two("m1");
+        ClusterState own = folders.getFirst();
+        String before = Agreed.pushedSources(own);
+        make(own, "w1");
+        sync(own);
+        own.inventory().remove(List.of("w1"));
+        sync(own);
+        sync(folders.getLast());
+
+        assertThat(before).isNotEmpty();
+        assertThat(ids(folders.getLast())).containsExactly("m1");
+    }
+
     /// Two folders that know these machines.
     private List<ClusterState> two(String... ids) {
         ClusterState a = folder("a");

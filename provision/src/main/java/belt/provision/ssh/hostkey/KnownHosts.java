@@ -103,6 +103,15 @@ public final class KnownHosts {
         return pin.comment().equals(HostKeyScripts.FIRST_BOOT);
     }
 
+    /// Returns false if the file has no first-boot key. This is much faster than parsing thousands of lines.
+    public boolean mayHaveFirstBootKeys() {
+        try {
+            return TextFile.read(file).contains(HostKeyScripts.FIRST_BOOT);
+        } catch (IOException _) {
+            return Files.exists(file);
+        }
+    }
+
     /// Whether the host's only pinned key is the one from its user data.
     public boolean hasFirstBootKey(SshTarget target) {
         Collection<KnownHostsEntry> pins = pins(read(), target).values();
