@@ -19,7 +19,11 @@ public final class FilterText {
     private static final Pattern COMMENT = Pattern.compile("comment \"([0-9a-f]+)\"");
 
     private static final Set<String> FILLED_BY_KERNEL =
-            Set.of(PingRules.UNANSWERED, DemandRules.CALLS, DemandRules.REQUESTED);
+            Set.of(
+                    PingRules.UNANSWERED,
+                    ProxyRules.SILENT,
+                    DemandRules.CALLS,
+                    DemandRules.REQUESTED);
 
     private FilterText() {}
 
@@ -43,6 +47,9 @@ public final class FilterText {
                 String target = address + " . inet_proto . inet_service";
                 line(text, "add set" + of + "targets { type " + target + "; }");
                 line(text, "add map" + of + "entry { type ether_addr : mark; }");
+                line(
+                        text,
+                        "add set" + of + ProxyRules.SILENT + " " + ProxyRules.silentType(address));
                 if (family.equals("ip")) {
                     line(text, "add set" + of + DemandRules.CALLS + " " + DemandRules.CALLS_TYPE);
                     line(

@@ -580,7 +580,9 @@ final class KernelState {
         if (!stands) {
             mesh.open();
         }
-        return mesh.consent() + (stands ? 0 : 1);
+        int repairs = mesh.consent() + (stands ? 0 : 1);
+        mesh.expireHandshakes(); // after the rules that load connection tracking
+        return repairs;
     }
 
     /// Releases resources; the kernel's state stays.

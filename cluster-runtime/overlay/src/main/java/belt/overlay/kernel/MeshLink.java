@@ -111,6 +111,18 @@ record MeshLink(Host host, NetworkDelivery ingress) {
         return wrong + host.in(Host.NODE, this::set);
     }
 
+    /// The kernel sends a repeated SYN where the first one went, until it forgets the handshake. With 2 seconds, the first repetition
+    /// reveals a silent proxy, and a later one goes to another proxy.
+    void expireHandshakes() throws InterruptedException {
+        String key = "net.netfilter.nf_conntrack_tcp_timeout_syn_sent";
+        host.in(
+                host.place(ingress.network().id()),
+                () -> {
+                    Sysctl.own().find(key).ifPresent(_ -> Sysctl.own().set(key, "2"));
+                    return key;
+                });
+    }
+
     /// What {@link #open} and {@link #consent} would correct.
     ///
     /// @param where named in each difference

@@ -12,6 +12,7 @@ import belt.model.NetworkAttachment;
 import belt.model.Protocol;
 import belt.model.ServiceId;
 import belt.overlay.desired.MeshEntrance;
+import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -165,6 +166,11 @@ class ProxyEntryIT {
                     .as("a client that sets the tag")
                     .endsWith(OLD + " " + TwoNodes.CLIENT);
 
+            announce(other);
+            assertThat(Lab.ask(client, "10.9.0.2", 80))
+                    .as("the node lost its proxy")
+                    .startsWith("failed");
+
             networks.leave(OLD);
             announce(next);
             try (Socket later = Lab.connect(client, "10.9.0.2", 443)) {
@@ -172,10 +178,51 @@ class ProxyEntryIT {
             }
             assertThat(networks.reconcile()).isZero();
         } finally {
-            try (KernelNetworks restarted = start(2)) {
-                announce(restarted);
-                restarted.apply(Tables.nothing()).get(30, TimeUnit.SECONDS);
+            removeSecondNode();
+        }
+    }
+
+    @Test
+    void aNodeWithoutProxyAndBeltdAvoidsDeadProxyNodes() throws Exception {
+        lab.host("n2", "10.9.0.2");
+        announce();
+        Endpoint alive = runProxy(OLD, "10.60.0.13");
+        announce(alive);
+        try (KernelNetworks stopped = start(2)) {
+            announce(
+                    stopped,
+                    Tables.endpoint(Tables.INGRESS, "dead1", "10.9.0.3", "10.60.0.11"),
+                    Tables.endpoint(Tables.INGRESS, "dead2", "10.9.0.4", "10.60.0.12"),
+                    alive);
+            assertThat(stopped.reconcile()).isZero();
+        }
+        try (Socket first =
+                Lab.in(
+                        client,
+                        () -> {
+                            var socket = new Socket();
+                            socket.connect(new InetSocketAddress("10.9.0.2", 443), 60_000);
+                            return socket;
+                        })) {
+            Lab.exchange(first, 100_000);
+            // Later visitors need no second attempt.
+            Lab.command(
+                            client,
+                            "nft",
+                            "add table ip t; add chain ip t c { type filter hook output priority 0; }; add rule ip t c ct state new ct status confirmed drop")
+                    .output();
+            for (int i = 0; i < 6; i++) {
+                assertThat(Lab.ask(client, "10.9.0.2", 80)).endsWith(OLD + " " + TwoNodes.CLIENT);
             }
+        } finally {
+            removeSecondNode();
+        }
+    }
+
+    private void removeSecondNode() throws Exception {
+        try (KernelNetworks restarted = start(2)) {
+            announce(restarted);
+            restarted.apply(Tables.nothing()).get(30, TimeUnit.SECONDS);
         }
     }
 
