@@ -60,9 +60,12 @@ class MoveImagesTest {
         }
     }
 
-    private void engine(Exchange exchange) {
+    private void engine(Exchange exchange) throws InterruptedException {
         if (!exchange.path().endsWith("/images/create")) {
             throw ApiError.notFound("no such image");
+        }
+        if (!registryWorks) {
+            Thread.sleep(Duration.ofSeconds(4)); // fails after the leader's first response
         }
         pulled = registryWorks;
         String progress = pulled ? "{}" : "{\"error\": \"registry is down\"}";

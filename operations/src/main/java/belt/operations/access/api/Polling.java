@@ -22,12 +22,19 @@ public final class Polling {
     private final Reporter out;
     private final StopRequest stop;
     private final LongSupplier advances;
+    private final boolean backsOff;
 
     public Polling(Duration timeout, Reporter out, StopRequest stop) {
-        this(timeout, out, stop, () -> 0);
+        this(timeout, out, stop, () -> 0, true);
     }
 
-    private Polling(Duration timeout, Reporter out, StopRequest stop, LongSupplier advances) {
+    private Polling(
+            Duration timeout,
+            Reporter out,
+            StopRequest stop,
+            LongSupplier advances,
+            boolean backsOff) {
+        this.backsOff = backsOff;
         this.advances = advances;
         this.timeout = timeout;
         this.out = out;
@@ -36,7 +43,12 @@ public final class Polling {
 
     /// The same with a timeout that starts again whenever the counter changes.
     public Polling whileAdvancing(LongSupplier counter) {
-        return new Polling(timeout, out, stop, counter);
+        return new Polling(timeout, out, stop, counter, backsOff);
+    }
+
+    /// The same for a request that the manager holds open on purpose, so that a late response does not lengthen the pause.
+    public Polling withoutBackoff() {
+        return new Polling(timeout, out, stop, advances, false);
     }
 
     /// @return false after the timeout
@@ -81,7 +93,7 @@ public final class Polling {
             if (advances.getAsLong() != before) {
                 deadline = Deadline.in(timeout);
             }
-        } while (deadline.pause(interval(System.nanoTime() - started, took)));
+        } while (deadline.pause(interval(System.nanoTime() - started, backsOff ? took : 0)));
         return false;
     }
 

@@ -34,10 +34,12 @@ record TargetImages(Apis apis, Polling polling, NodeSummary target) {
                         .distinct()
                         .toList();
         for (ServiceSummary service : services) {
-            polling.require(
-                    target.hostname() + " has the image of " + service.name(),
-                    CoreProblem.DEADLINE,
-                    () -> prefetch(service));
+            // A pull that fails between two requests goes unnoticed and starts again.
+            polling.withoutBackoff()
+                    .require(
+                            target.hostname() + " has the image of " + service.name(),
+                            CoreProblem.DEADLINE,
+                            () -> prefetch(service));
         }
     }
 
