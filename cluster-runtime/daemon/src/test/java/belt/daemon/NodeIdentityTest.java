@@ -152,7 +152,8 @@ class NodeIdentityTest {
 
         Files.createFile(node.config().stateDir().resolve("agent/take-over"));
         assertAdmittedOn(node, "copy");
-        assertAdmittedOn(node, "copy");
+        assertAdmittedOn(node, "copy,card");
+        assertAdmittedOn(node, "restarted,card");
 
         Files.writeString(node.config().stateDir().resolve("agent/hardware"), "any\n");
         assertAdmittedOn(node, "third");

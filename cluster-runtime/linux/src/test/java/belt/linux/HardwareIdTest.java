@@ -54,6 +54,33 @@ class HardwareIdTest {
         assertThat(HardwareId.read(root)).contains("1000abcd");
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "QEMU, device, 0, 52:54:00:00:00:01, true",
+        "QEMU, device, 0, 52:54:00:00:00:02, false",
+        "QEMU, device, 3, 52:54:00:00:00:01, false",
+        "QEMU, bridge, 0, 52:54:00:00:00:01, false",
+        "Hetzner, device, 0, 52:54:00:00:00:01, false"
+    })
+    void aBuiltInAddressIdentifiesAMachineWithANewUuid(
+            String vendor, String kind, String assignment, String nextAddress, boolean same)
+            throws IOException {
+        Path card = directory("sys/class/net/eth0");
+        Files.createDirectory(card.resolve(kind));
+        Files.writeString(card.resolve("addr_assign_type"), assignment + "\n");
+        Files.writeString(card.resolve("address"), "52:54:00:00:00:01\n");
+        dmi("sys_vendor", vendor);
+        dmi("product_uuid", UUID);
+        dmi("product_serial", "4711");
+        String before = HardwareId.read(root).orElseThrow();
+
+        Files.writeString(card.resolve("address"), nextAddress + "\n");
+        dmi("product_uuid", UUID.replace('0', '7'));
+        dmi("product_serial", "4712");
+
+        assertThat(HardwareId.same(before, HardwareId.read(root).orElseThrow())).isEqualTo(same);
+    }
+
     @Test
     void ignoresTheByteOrderOfAUuid() {
         assertThat(HardwareId.same(UUID, "04030201-0605-0807-090a-0b0c0d0e0f10")).isTrue();

@@ -83,13 +83,13 @@ final class MachineOrigin {
 
     /// A different ID outranks matching addresses. An equal one proves nothing, because a hypervisor can copy it too.
     private boolean hasOtherHardwareId() {
-        return !recorded.isEmpty() && isHardwareUnrecorded();
+        return !recorded.isEmpty()
+                && isHardwareUnrecorded()
+                && !HardwareId.same(recorded, hardware);
     }
 
     private boolean isHardwareUnrecorded() {
-        return !hardware.isEmpty()
-                && !recorded.equals(ANY_HARDWARE)
-                && !HardwareId.same(recorded, hardware);
+        return !hardware.isEmpty() && !recorded.equals(ANY_HARDWARE) && !recorded.equals(hardware);
     }
 
     private synchronized void recordHardware() {
