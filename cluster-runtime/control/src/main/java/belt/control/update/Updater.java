@@ -175,7 +175,7 @@ public final class Updater {
             return;
         }
         Optional<Slot> slot = slots.slot(key);
-        slot.ifPresent(some -> followMove(slots, worker, some));
+        slot.ifPresent(some -> followMove(slots, run, worker, some));
         Task task = slot.flatMap(some -> some.find(worker.task)).orElse(null);
         if (worker.restUntil == null) {
             boolean arrived = task == null || !task.state().before(TaskState.RUNNING);
@@ -260,8 +260,8 @@ public final class Updater {
                 && node.description().knowsRegistryImages();
     }
 
-    /// Follows a new task that lost its node before it ran: the update then waits for its replacement.
-    private void followMove(ServiceSlots slots, Worker worker, Slot slot) {
+    /// Follows a new task that lost its node before it ran: the update then waits for its replacement and monitors it.
+    private void followMove(ServiceSlots slots, UpdateRun run, Worker worker, Slot slot) {
         boolean moved =
                 slot.find(worker.task)
                         .filter(task -> !task.state().terminal() && !decisions.live(task))
@@ -270,7 +270,12 @@ public final class Updater {
             decisions.live(slot).stream()
                     .filter(task -> orchestratorState.fresh(slots.service(), task))
                     .findFirst()
-                    .ifPresent(next -> worker.task = next.id());
+                    .ifPresent(next -> {
+                        if (run.made.remove(worker.task, Instant.EPOCH)) {
+                            run.made.put(next.id(), Instant.EPOCH);
+                        }
+                        worker.task = next.id();
+                    });
         }
     }
 
@@ -375,7 +380,7 @@ public final class Updater {
     private void stopStragglers(ServiceSlots slots, UpdateRun run, Slot slot) {
         Worker worker = run.workers.get(slot.key());
         if (worker != null && worker.prefetch == null && !startsFirst(slots, run, slot)) {
-            followMove(slots, worker, slot);
+            followMove(slots, run, worker, slot);
             slot.find(worker.task).ifPresent(next -> stopOthers(slots, slot, next));
         }
     }

@@ -172,6 +172,28 @@ class UpdaterTest {
     }
 
     @Test
+    void pausesIfTheReplacementOfALostTaskFails() {
+        cluster.missingImages.add("bad");
+        ServiceId web = create(1, UpdateConfig.DEFAULT);
+        var nodes = List.copyOf(cluster.alive);
+        cluster.alive.clear();
+        updateImage(web, "bad");
+        cluster.pass(Duration.ofSeconds(10));
+        Task next =
+                cluster.tasks(web).stream()
+                        .filter(task -> image(task).equals("bad"))
+                        .findFirst()
+                        .orElseThrow();
+        var lost = Objects.requireNonNull(next.nodeId());
+
+        nodes.stream().filter(node -> !node.equals(lost)).forEach(cluster.alive::add);
+        cluster.down(lost);
+        cluster.pass(Duration.ofMinutes(2));
+
+        assertThat(status(web).state()).isEqualTo(State.PAUSED);
+    }
+
+    @Test
     void pausesAfterAFailure() {
         cluster.missingImages.add("bad");
         ServiceId web = create(3, UpdateConfig.DEFAULT);
