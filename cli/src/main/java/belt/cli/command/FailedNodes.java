@@ -34,6 +34,6 @@ public final class FailedNodes {
     }
 
     private static String some(List<String> nodes) {
-        return nodes.size() <= NAMED ? String.join(", ", nodes) : NameRanges.abbreviate(nodes);
+        return nodes.size() <= NAMED ? String.join(", ", nodes) : NameRanges.of(nodes);
     }
 }

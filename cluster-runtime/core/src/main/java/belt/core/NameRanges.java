@@ -20,7 +20,7 @@ public final class NameRanges {
     private NameRanges() {}
 
     /// The pattern for a message, which ends with a count if scattered names make it long: `w[3,10,17] and 57 more`. Commands,
-    /// plans and confirmations need the complete {@link #of}.
+    /// plans, confirmations and results need the complete {@link #of}.
     public static String abbreviate(Collection<String> names) {
         String pattern = of(names);
         if (pattern.length() <= MAX_LENGTH) {

@@ -26,7 +26,7 @@ public final class FailureCards {
         for (FailureGroup group : groups) {
             boolean one = group.byReason().size() == 1;
             String share = group.machines().size() + " of " + Words.count(total, "machine");
-            String names = NameRanges.abbreviate(group.machines());
+            String names = NameRanges.of(group.machines());
             String message =
                     one
                             ? names + ": " + group.byReason().keySet().iterator().next()
@@ -60,7 +60,7 @@ public final class FailureCards {
                         List.of("the others"));
                 break;
             }
-            folded.put(each.getKey(), List.of(NameRanges.abbreviate(each.getValue())));
+            folded.put(each.getKey(), List.of(NameRanges.of(each.getValue())));
         }
         return folded;
     }

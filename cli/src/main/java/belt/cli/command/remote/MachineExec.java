@@ -186,8 +186,7 @@ public final class MachineExec {
         call.io().out().flush();
         ends.byCode()
                 .forEach((code, names) ->
-                        call.out()
-                                .say("exit code " + code + " on " + NameRanges.abbreviate(names)));
+                        call.out().say("exit code " + code + " on " + NameRanges.of(names)));
         FailureCards.print(call, FailureGroup.of(result.outcomes()), machines.size());
         return result.untouched();
     }
