@@ -131,7 +131,7 @@ class Life:
         text = log_of("service logs").read_text()
         self.require(len(set(re.findall(r"@(sim\d+) ", text))) == self.healthy(), "the log lacks healthy workers")
         self.require_output("service logs", "nodes are not available: sim")
-        self.require(result.requests < self.workers, "reading the log needs a request for each task")
+        self.require(0 < result.requests < self.workers, f"reading the log of {self.workers} workers took {result.requests} requests")
 
     def other_commands(self) -> None:
         os.environ.update(BELT_BACKUP_PASSPHRASE="env:PASSPHRASE", PASSPHRASE="fleet benchmark")
@@ -217,7 +217,7 @@ def quick(life: Life) -> None:
     life.upgrade_to_broken_daemon()
     life.halve()
     for before, after in zip(large, life.everyday_commands()):
-        life.require(before.connections <= after.connections + 8,
+        life.require(0 < before.connections <= after.connections + 8,
                      f"a command needs {before.connections} connections, but {after.connections} with half the workers")
         life.require(before.ssh_commands == 0, "an everyday command logged in to healthy workers")
     life.remove()
