@@ -17,6 +17,9 @@ import org.junit.jupiter.api.Test;
 /// Deployments and rollbacks while the node with a database's volume is down.
 @Tag("full")
 class DeadDatabaseNodeTest {
+    private static final String CLUSTER_FILE =
+            "cluster: demo\nprovider: hosted\nmachines: [{name: node1, role: manager}, {name: 'node[2:3]'}]\nproject: .\n";
+
     private static String composeFile(String db, String web) {
         return """
         name: shop
@@ -38,9 +41,7 @@ class DeadDatabaseNodeTest {
     @Test
     void theOtherServicesAreUpdatedAndRolledBack() throws Exception {
         try (var cluster = HostedCluster.start(3, "swarm join node1 'node[2:3]'")) {
-            Files.writeString(
-                    cluster.folder().resolve("belt.yaml"),
-                    "cluster: demo\nprovider: hosted\nmachines: [{name: node1, role: manager}, {name: 'node[2:3]'}]\nproject: .\n");
+            Files.writeString(cluster.folder().resolve("belt.yaml"), CLUSTER_FILE);
             up(cluster, Exit.DONE, "one", "one");
             String dead =
                     cluster.hosts().nodes().tasks().running().stream()
@@ -59,6 +60,34 @@ class DeadDatabaseNodeTest {
                     .contains("shop_db is not running", "shop_web converged");
             assertThat(cluster.belt(Exit.FAILED, "compose rollback --timeout 25s").err)
                     .contains("shop_db is not running");
+        }
+    }
+
+    @Test
+    void upFailsIfTheDeadNodeBlocksTheUpdateOfOtherReplicas() throws Exception {
+        String compose =
+                """
+                name: shop
+                services:
+                  db:
+                    image: registry.invalid/app
+                    command: one
+                    deploy:
+                      replicas: 3
+                      update_config: {parallelism: 1, monitor: 1ms}
+                      placement: {max_replicas_per_node: 1}
+                """;
+        try (var cluster = HostedCluster.start(3, "swarm join node1 'node[2:3]'")) {
+            Files.writeString(cluster.folder().resolve("belt.yaml"), CLUSTER_FILE);
+            Files.writeString(cluster.folder().resolve("compose.yaml"), compose);
+            cluster.belt("up");
+            // Its pending task takes the first node that the update frees.
+            kill(cluster, "node3");
+            Files.writeString(
+                    cluster.folder().resolve("compose.yaml"), compose.replace("one", "two"));
+
+            assertThat(cluster.belt(Exit.FAILED, "up").err)
+                    .contains("shop_db is not running", "1 of 3 tasks running");
         }
     }
 

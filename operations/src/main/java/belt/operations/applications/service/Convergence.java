@@ -76,7 +76,8 @@ public final class Convergence {
         await(services, progress, unchanged, false);
     }
 
-    /// @param skipDownNodes whether a service that needs a node that is down causes only a warning
+    /// @param skipDownNodes whether a service that needs a node that is down causes only a warning, unless that node blocks the
+    ///     update of its other tasks
     public void await(
             List<String> services, Progress progress, boolean unchanged, boolean skipDownNodes)
             throws InterruptedException {
@@ -99,7 +100,9 @@ public final class Convergence {
                                 each.remove();
                             }
                         } catch (BeltException.OperationFailed e) {
-                            if (!skipDownNodes || !needsDownNode(poll, service)) {
+                            if (!skipDownNodes
+                                    || !needsDownNode(poll, service)
+                                    || poll.tasksOf(service).hasSlotsToUpdate()) {
                                 throw e;
                             }
                             out.warn(String.valueOf(e.getMessage()));

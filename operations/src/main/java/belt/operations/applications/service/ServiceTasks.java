@@ -178,6 +178,13 @@ public record ServiceTasks(
                 && running() + completed() + crashed >= wanted;
     }
 
+    /// Whether an update is in progress and has not reached every slot.
+    boolean hasSlotsToUpdate() {
+        ServiceFacts.Counts counts = counts();
+        return Convergence.isUpdating(service)
+                && counts.live() + counts.stranded() + completed() < wanted;
+    }
+
     boolean isComplete() {
         return running() + completed() == wanted;
     }
