@@ -15,6 +15,8 @@ read -r _ memory_kib _ </proc/meminfo
 PROXY_BUFFERS=$((memory_kib / 4 / 72))
 PROXY_STREAMS=$((PROXY_BUFFERS < 2400 ? 24 : PROXY_BUFFERS > 10000 ? 100 : PROXY_BUFFERS / 100))
 export PROXY_ROOT PROXY_BUFFERS PROXY_STREAMS
+# Buffers of this size overflow HAProxy's own cache. By default, glibc would return them to the kernel between requests.
+export GLIBC_TUNABLES=glibc.malloc.trim_threshold=8388608:glibc.malloc.tcache_count=512
 [ ! -e /proc/net/if_inet6 ] || export PROXY_IPV6=1
 set -- -f "$BELT_FILES/haproxy.cfg"
 [ ! -d "$BELT_FILES/users" ] || set -- "$@" -f "$BELT_FILES/users"
