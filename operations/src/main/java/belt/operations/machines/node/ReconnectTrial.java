@@ -27,6 +27,7 @@ final class ReconnectTrial implements BuildTrial {
     private final StopRequest stop;
     private final Duration timeout;
     private boolean prepared;
+    private boolean retried;
     private volatile Optional<Map<String, String>> expected = Optional.empty();
     private volatile Set<String> absentBefore = Set.of();
     private Optional<Set<String>> missing = Optional.empty();
@@ -82,8 +83,21 @@ final class ReconnectTrial implements BuildTrial {
         }
     }
 
+    /// An election during {@link #prepare} must not let a build pass. The earlier sessions are unknown, so every worker has to connect.
+    private synchronized void retryPreparation() throws InterruptedException {
+        if (expected.isEmpty() && !retried) {
+            retried = true;
+            try {
+                expected = Optional.of(workers.ask());
+            } catch (BeltException _) {
+                // There is still no leader.
+            }
+        }
+    }
+
     @Override
     public boolean await(String machine, boolean resumed) throws InterruptedException {
+        retryPreparation();
         if (expected.isEmpty()) {
             return !resumed;
         }

@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 
 class ReconnectTrialTest {
@@ -44,6 +45,27 @@ class ReconnectTrialTest {
 
         assertThatThrownBy(() -> trial.await("absent", true))
                 .isInstanceOf(BeltException.OperationFailed.class);
+    }
+
+    @Test
+    void anElectionBeforeTheRestartDoesNotSkipTheTrial() throws InterruptedException {
+        var electing = new AtomicBoolean(true);
+        var trial =
+                new ReconnectTrial(
+                        () -> {
+                            if (electing.getAndSet(false)) {
+                                throw new BeltException.Unreachable(
+                                        CoreProblem.DEADLINE, "no leader");
+                            }
+                            return Map.of("lost", "1");
+                        },
+                        () -> Set.of("1"),
+                        StopRequest.NEVER,
+                        Duration.ZERO);
+        trial.prepare();
+
+        assertThatThrownBy(() -> trial.await("lost", false))
+                .hasMessageContaining("did not reconnect");
     }
 
     @Test
