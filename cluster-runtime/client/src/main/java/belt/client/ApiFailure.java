@@ -33,6 +33,12 @@ final class ApiFailure {
                         ? place + " returned status " + status
                         : message.replaceAll(RPC_PREFIX, "");
         boolean leaderless = NO_LEADER.stream().anyMatch(message::contains);
+        if (status == 409 && said.contains("is paused, unpause the container")) {
+            return new BeltException.Conflict(ClientProblem.EXISTS, said)
+                    .withDetail(
+                            "belt pauses a container during a backup of its volume; run the command again afterward")
+                    .withRemedy("belt volume ls");
+        }
         return switch (status) {
             case 400 -> new BeltException.InvalidInput(ClientProblem.REFUSED, said);
             case 401, 403 -> new BeltException.MissingCredentials(ClientProblem.NOT_LET_IN, said);

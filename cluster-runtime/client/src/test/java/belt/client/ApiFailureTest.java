@@ -16,6 +16,15 @@ class ApiFailureTest {
         return (ClientProblem) problem.code();
     }
 
+    @Test
+    void aPausedContainerIsNotReportedAsANameConflict() {
+        byte[] body =
+                "Container 1a is paused, unpause the container before exec"
+                        .getBytes(StandardCharsets.UTF_8);
+
+        assertThat(ApiFailure.of(409, body, "node1").remedy()).contains("belt volume ls");
+    }
+
     /// 503 means that a node is not a manager or that there is no leader; older nodes report the latter with 500.
     @Test
     void aMissingLeaderIsToldFromAWorker() {

@@ -180,6 +180,11 @@ final class NodeReplace implements Command {
                                     + old
                                     + " again");
         }
+        call.out()
+                .say(
+                        "the volumes and retained copies on the disk of "
+                                + old
+                                + " are no longer listed, and are deleted with the machine");
         call.out().result(Result.of("node", old, "replaced"));
         call.out().next("belt rm " + old);
     }

@@ -95,9 +95,9 @@ record ClaimReason(String reason, String next) {
             return Optional.of(
                     new ClaimReason(
                             waits
-                                    + ", which is down; to continue from a backup: belt volume restore "
-                                    + claim.volume()
-                                    + " NODE"
+                                    + ", which is down; to continue from a backup: belt node replace "
+                                    + claim.hostname()
+                                    + " NEW"
                                     + withoutData,
                             "belt why " + claim.hostname()));
         }
