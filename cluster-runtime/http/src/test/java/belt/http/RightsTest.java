@@ -190,7 +190,7 @@ class RightsTest {
                 .filteredOn(route ->
                         route.pattern()
                                 .matches(
-                                        "/(swarm|nodes|belt/v1/(?!net|tasks|images|binds|claims|resources|relay|services/.*/login)).*"))
+                                        "/(swarm|nodes|belt/v1/(?!net|tasks|images|binds|claims|resources|relay|services/.*/(login|prefetch))).*"))
                 .hasSizeGreaterThan(10)
                 .allMatch(route -> route.needed() == Permission.ADMIN);
         assertThat(api.routes())
