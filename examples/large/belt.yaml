@@ -1,4 +1,4 @@
-# A cluster of 3,000 nodes on Amazon EC2. Read "belt help sizing" first: these machines cost a lot.
+# A cluster of 3,000 nodes on Amazon EC2. Read "belt help fleet" first: these machines cost a lot.
 # Preview it without credentials: belt up large --plan
 cluster: large
 provider: aws
