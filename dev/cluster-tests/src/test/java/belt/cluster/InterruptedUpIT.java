@@ -15,12 +15,28 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.AfterTestExecutionCallback;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /// `belt up` is interrupted or finds the disk full. It says so, and a second run completes or `down` removes everything.
+/// The completed clusters then test the refusals that protect them.
 @Tag("full")
 class InterruptedUpIT {
+    private static final String FILE =
+            """
+            cluster: bad-days
+            provider: local
+            machines:
+              - name: m1
+                role: manager
+                size: 512mb
+              - name: w1
+                size: 512mb
+            services:
+              web:
+                image: hello
+                replicas: 2
+                ports: ["8080:80"]
+            """;
+
     private Operator operator;
     private String file;
     private @Nullable HostState before;
@@ -36,7 +52,7 @@ class InterruptedUpIT {
     @BeforeEach
     void needs(@TempDir Path folder) throws Exception {
         operator = new Operator(Operator.CLONE, folder);
-        file = operator.file("bad-days.yaml", BadDaysIT.FILE).toString();
+        file = operator.file("bad-days.yaml", FILE).toString();
         Needs.assumeMet();
         before = HostState.now();
     }
@@ -67,7 +83,7 @@ class InterruptedUpIT {
                 .succeeds();
         try {
             var there = new Operator(Operator.CLONE, small);
-            String name = there.file("bad-days.yaml", BadDaysIT.FILE).toString();
+            String name = there.file("bad-days.yaml", FILE).toString();
             var full = there.belt("up", "-y", name);
             assertThat(full.code()).as(full.err()).isEqualTo(1);
             assertThat(full.err()).contains("No space left on device").contains("try:");
@@ -80,18 +96,80 @@ class InterruptedUpIT {
     }
 
     /// A step that has begun is finished, and the signal may come a step late: neighbours are interrupted in different runs.
-    @ParameterizedTest
-    @ValueSource(
-            strings = {
-                " active$;wait for /run/docker.sock; joining$",
-                "start beltd;tasks running|verifying"
-            })
-    void upContinuesAfterEachInterruption(String moments) throws Exception {
-        for (String when : moments.split(";", -1)) {
+    @Test
+    void upContinuesAfterInterruptionsAndGuardsItsState() throws Exception {
+        completeAfter(" active$", "wait for /run/docker.sock", " joining$");
+        aSecondUpSaysWhoIsAtWork();
+        aStateFileOfANewerVersionIsLeftAlone();
+    }
+
+    @Test
+    void upContinuesAfterInterruptionsAndGuardsItsMachines() throws Exception {
+        completeAfter("start beltd", "tasks running|verifying");
+        joiningTwiceIsNoFailure();
+        upRemovesNoMachineWithoutTheRiskBeingAccepted();
+    }
+
+    private void completeAfter(String... moments) throws Exception {
+        for (String when : moments) {
             interrupt(when);
         }
         operator.belt("up", "-y", file).succeeds();
         assertThat(operator.belt("up", "-y", file).succeeds().out()).startsWith("nothing to do");
+    }
+
+    private void aSecondUpSaysWhoIsAtWork() throws Exception {
+        operator.belt("stop", "-y", "w1").succeeds();
+        Running first = operator.begin("up", "-y", file);
+        first.awaitErr(Pattern.compile("w1"));
+        var second = operator.belt("up", "-y", file);
+        assertThat(second.code()).as(second.err()).isEqualTo(6);
+        assertThat(second.err()).contains("up " + file);
+        first.end().succeeds();
+    }
+
+    private void aStateFileOfANewerVersionIsLeftAlone() throws Exception {
+        Path machines = operator.folder().resolve(".belt/bad-days/machines.jsonl");
+        String good = Files.readString(machines);
+        String newer = good.replace("\"format\":1", "\"format\":99");
+        Files.writeString(machines, newer);
+        try {
+            var result = operator.belt("ls");
+            assertThat(result.code()).as(result.err()).isEqualTo(10);
+            assertThat(result.err())
+                    .contains("machines.jsonl has format 99")
+                    .contains("newer version");
+            assertThat(machines).hasContent(newer);
+        } finally {
+            Files.writeString(machines, good);
+        }
+    }
+
+    private void joiningTwiceIsNoFailure() throws Exception {
+        operator.belt("create", "512mb", "extra1").succeeds();
+        assertThat(operator.belt("swarm", "join", "m1", "extra1").succeeds().out())
+                .isEqualTo("extra1: This node joined a swarm as a worker.\n");
+        assertThat(operator.belt("swarm", "join", "m1", "extra1").succeeds().out())
+                .isEqualTo("extra1: This node is already part of this swarm as a worker.\n");
+    }
+
+    private void upRemovesNoMachineWithoutTheRiskBeingAccepted() throws Exception {
+        var same = operator.belt("up", "-y", file).succeeds();
+        assertThat(same.out()).startsWith("nothing to do");
+        assertThat(same.err()).contains("= machine  extra1  stays: not from this file");
+        operator.file("bad-days.yaml", FILE.replace("  - name: w1\n    size: 512mb\n", ""));
+        var refused = operator.belt("up", "-y", file);
+        assertThat(refused.code()).as(refused.err()).isEqualTo(10);
+        assertThat(refused.err()).contains("--accept-risk data-loss").contains("remove w1");
+        assertThat(operator.belt("ip", "w1").succeeds().out()).isNotBlank();
+        operator.belt("up", "-y", "--accept-risk", "data-loss", file).succeeds();
+        assertThat(names("ls", "-q")).containsExactlyInAnyOrder("m1", "extra1");
+        assertThat(names("docker", "node", "ls", "--format", "{{.Hostname}}"))
+                .containsExactlyInAnyOrder("m1", "extra1");
+    }
+
+    private List<String> names(String... command) throws Exception {
+        return operator.belt(command).succeeds().out().lines().toList();
     }
 
     private void interrupt(String when) throws Exception {

@@ -44,11 +44,15 @@ class OperatedClusterIT extends SharedCluster {
                 .containsPattern("--token SWMTKN-1-\\S{76} " + sh.ok("echo $node1") + ":2377");
         assertThat(sh.fails(1, "docker node demote node1")).contains("demote the last manager");
         String old = sh.ok("docker swarm join-token -q worker");
+        String necessary = "A valid join token is necessary to join this cluster";
+        refusesToken("SWMTKN-1-abc", "invalid join token");
+        refusesToken(old.substring(0, 80) + "00000", necessary);
+        refusesToken(
+                old.replaceFirst("SWMTKN-1-.{10}", "SWMTKN-1-0000000000"),
+                "does not belong to the cluster of the join token");
         sh.ok("docker swarm join-token --rotate worker");
-        for (String wrong : List.of(old, old.substring(0, 80) + "00000")) {
-            assertThat(sh.fails(1, "on node4 swarm join $node1:2377 --token " + wrong))
-                    .contains("A valid join token is necessary to join this cluster");
-        }
+        refusesToken(old, necessary);
+        assertThat(sh.ok("docker node ls --format '{{.Hostname}}'")).isEqualTo("node1");
         sh.ok(
                 """
                 on node4 swarm join --token $(docker swarm join-token -q worker) $node1:2377
@@ -69,6 +73,12 @@ class OperatedClusterIT extends SharedCluster {
                         "\"Cluster\":{");
         assertThat(sh.ok("on node4 info --format '{{.Swarm.ControlAvailable}}'"))
                 .isEqualTo("false");
+    }
+
+    private void refusesToken(String token, String reason) {
+        assertThat(sh.fails(1, "belt docker --host node4 swarm join $node1:2377 --token " + token))
+                .contains(reason)
+                .doesNotContain(token);
     }
 
     @Nested

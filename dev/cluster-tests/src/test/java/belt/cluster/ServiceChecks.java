@@ -48,6 +48,16 @@ abstract class ServiceChecks {
     }
 
     @Test
+    void aPortThatIsTakenIsRefused() {
+        String create = " service create --name second -p 8080:80 hello";
+        assertThat(List.of(sh.fails(2, "belt" + create), sh.fails(1, "belt docker" + create)))
+                .allSatisfy(error ->
+                        assertThat(error)
+                                .contains("port '8080' is already in use by service 'web'"));
+        assertThat(sh.ok("docker service ls -q -f name=second")).isEmpty();
+    }
+
+    @Test
     void updatesGoOneByOneAndAreRolledBack() throws Exception {
         createThree("rolling");
         sh.ok(
