@@ -123,6 +123,22 @@ class OperatedClusterIT extends SharedCluster {
 
     @Nested
     @Order(6)
+    class Traefik extends TraefikChecks {
+        Traefik() {
+            super(sh);
+        }
+    }
+
+    @Nested
+    @Order(7)
+    class Autoscale extends AutoscaleChecks {
+        Autoscale() {
+            super(sh);
+        }
+    }
+
+    @Nested
+    @Order(8)
     class Doctor extends DoctorChecks {
         Doctor() {
             super(sh);

@@ -3,13 +3,11 @@ package belt.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.util.List;
-import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/// Real processor load scales a container and a plain process up and down, on one local machine.
-@Tag("full")
-class AutoscaleIT extends SharedCluster {
+/// Real processor load scales a container and a plain process up and down, on node1.
+abstract class AutoscaleChecks {
     /// A task is busy while a file of the node exists.
     private static final String LOOP = "while :; do [ -e %s/busy ] || sleep 1; done";
 
@@ -21,41 +19,34 @@ class AutoscaleIT extends SharedCluster {
                 command: [sh, -c, "%s"]
                 volumes: ["/srv:/node:ro"]
                 stop_signal: SIGKILL
-                deploy: {resources: {limits: {cpus: "0.1"}}, update_config: {monitor: 1s}}
+                deploy: {resources: {limits: {cpus: "0.1"}}, update_config: {monitor: 1s}, placement: {constraints: [node.hostname==node1]}}
                 x-belt:
                   autoscale: {max: 3, cpus: 30%%, up_after: 3s, down_after: 6s}
             """
                     .formatted(LOOP.formatted("/node"));
 
     private static final String REPLICAS =
-            "belt service ls --format '{{.Name}} {{.Replicas}}' | sort | xargs";
+            "belt service ls --format '{{.Name}} {{.Replicas}}' | grep -E '^(plain|shop_web) ' | sort | xargs";
 
-    private final Terminal sh = new Terminal();
+    private final Terminal sh;
 
-    @Override
-    void make() throws IOException {
-        sh.open(operator);
-        operator.file("compose.yaml", FILE);
+    AutoscaleChecks(Terminal sh) {
+        this.sh = sh;
+    }
+
+    @BeforeEach
+    void deploy() throws IOException, InterruptedException {
+        sh.needCluster(1);
+        sh.operator().file("compose.yaml", FILE);
         sh.ok(
                 """
-                belt cluster new --driver local demo; belt use demo; belt create 1gb node1; belt init node1
-                mkdir -p root/bin; cp /bin/busybox root/bin; ln -s busybox root/bin/sh; ln -s busybox root/bin/sleep
-                tar -c -C root . | belt --host node1 docker import - shell
+                mkdir -p shell/bin; cp /bin/busybox shell/bin; ln -s busybox shell/bin/sh; ln -s busybox shell/bin/sleep
+                tar -c -C shell . | belt --host node1 docker import - shell
                 belt stack deploy --resolve-image never shop
                 belt service create --name plain --runtime exec --limit-cpu 0.1 --label belt.autoscale.max=2 --label belt.autoscale.cpus=0.03 \\
-                    --label belt.autoscale.up_after=3s --label belt.autoscale.down_after=6s sh -c '%s'
+                    --label belt.autoscale.up_after=3s --label belt.autoscale.down_after=6s --constraint node.hostname==node1 sh -c '%s'
                 """
                         .formatted(LOOP.formatted("/srv")));
-    }
-
-    @Override
-    void remove() {
-        sh.ok("belt rm -y --accept-risk data-loss,lose-quorum @all");
-    }
-
-    @Override
-    String portrait() {
-        return operator.portrait(List.of("node1"));
     }
 
     @Test
@@ -80,5 +71,6 @@ class AutoscaleIT extends SharedCluster {
         assertThat(sh.ok("belt events --since 1h --until 0s"))
                 .containsPattern("service shop_web: replicas 1 → .; load too high for 3s")
                 .containsPattern("service plain: replicas 2 → 1; load low for 6s");
+        sh.ok("belt stack rm -y shop; belt service rm -y plain");
     }
 }

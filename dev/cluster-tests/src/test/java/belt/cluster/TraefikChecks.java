@@ -4,47 +4,37 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
-import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /// Traefik, deployed as its manual says for Swarm: it finds services by their labels through a manager's socket.
-@Tag("full")
-class TraefikIT extends SharedCluster {
+abstract class TraefikChecks {
     private static final String PROGRAMS = "/var/cache/belt-judges/bin";
     private static final String TASKS =
-            "for i in $(seq 12); do curl -sm 3 -H 'Host: shop.example' http://$(cat address)/; done | grep -o 'task [a-z_.0-9]*' | sort -u | xargs";
+            "for i in $(seq 12); do curl -sm 3 -H 'Host: shop.example' http://$node2/; done | grep -o 'task [a-z_.0-9]*' | sort -u | xargs";
 
-    private final Terminal sh = new Terminal();
+    private final Terminal sh;
 
-    @Override
-    void make() {
+    TraefikChecks(Terminal sh) {
+        this.sh = sh;
+    }
+
+    @BeforeEach
+    void importTraefik() throws InterruptedException {
         assumeTrue(
                 Files.exists(Path.of(PROGRAMS, "traefik")), "needs Traefik: run sudo dev/judges");
-        sh.open(operator);
+        sh.needCluster(1);
         sh.ok(
                 """
-                belt cluster new --driver local demo; belt use demo
-                belt create 1gb 'node[1:2]'; belt init node1; belt join node2; belt ip node2 >address
-                tar -hc -C %s traefik -C / $(cd /; ls lib*/ld-linux*) | belt docker import - traefik
+                tar -hc -C %s traefik -C / $(cd /; ls lib*/ld-linux*) | docker import - traefik
                 """
                         .formatted(PROGRAMS));
-    }
-
-    @Override
-    void remove() {
-        sh.ok("belt rm -y --accept-risk data-loss,lose-quorum @all");
-    }
-
-    @Override
-    String portrait() {
-        return operator.portrait(List.of("node1", "node2"));
     }
 
     @Test
     void routesToTheTasksOfAServiceAsItScales() throws Exception {
         Files.writeString(
-                operator.folder().resolve("compose.yaml"),
+                sh.operator().folder().resolve("compose.yaml"),
                 """
                 services:
                   proxy:
@@ -62,9 +52,10 @@ class TraefikIT extends SharedCluster {
                         traefik.http.routers.shop.rule: Host(`shop.example`)
                         traefik.http.services.shop.loadbalancer.server.port: 80
                 """);
-        sh.ok("belt stack deploy --resolve-image never shop");
-        sh.await(TASKS, "task shop_web.1 task shop_web.2");
-        sh.ok("belt service scale shop_web=3");
-        sh.await(TASKS, "task shop_web.1 task shop_web.2 task shop_web.3");
+        sh.ok("belt stack deploy --resolve-image never edge");
+        sh.await(TASKS, "task edge_web.1 task edge_web.2");
+        sh.ok("belt service scale edge_web=3");
+        sh.await(TASKS, "task edge_web.1 task edge_web.2 task edge_web.3");
+        sh.ok("belt stack rm -y edge");
     }
 }
