@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import belt.cluster.cloud.Capture;
 import java.util.List;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -45,6 +46,12 @@ class DigitalOceanIT extends CloudClusterContract {
     void aNodeThatJoinedByItselfAnswersWithoutACertificate() {
         answersTheOperator("joiner1");
         assertThat(operator.folder().resolve(".belt/sky/certs/server/joiner1.pem")).doesNotExist();
+    }
+
+    @Test
+    @Order(Order.DEFAULT + 2) // it leaves ports open in the firewall
+    void plainProcessesAnswerAtTheirPublishedPorts() throws Exception {
+        new PublishedProcessChecks(this).check();
     }
 
     @Test
