@@ -79,6 +79,11 @@ class UsedServerIT {
         runTasks();
         assertThat(sh.ok(REMOVE + " 2>&1")).doesNotContain("not uninstalled");
         isAsFound();
+
+        // The same holds if a bare machine of the node's own cluster has its address.
+        sh.ok("belt use lab; " + ADOPT);
+        sh.ok(REMOVE);
+        isAsFound();
     }
 
     @Test
@@ -97,15 +102,6 @@ class UsedServerIT {
         assertThat(server("systemctl stop beltd; systemctl show -P Result beltd"))
                 .isEqualTo("success");
         assertThat(sh.ok(REMOVE + " 2>&1")).doesNotContain("not uninstalled");
-        isAsFound();
-    }
-
-    @Test
-    void isGivenBackAlsoIfABareMachineOfItsClusterHasItsAddress() {
-        boot("systemd");
-        server("systemctl enable --now docker; " + OWN_CONTAINER + "; sh state >/tmp/found");
-        sh.ok("belt use lab; " + ADOPT);
-        sh.ok(REMOVE);
         isAsFound();
     }
 
