@@ -18,6 +18,9 @@ record Names(String cluster) {
     static final String MACHINE = "belt/machine";
     static final String MANAGER = "belt/manager";
 
+    /// The first address of the private network that a server was ordered in.
+    static final String NETWORK = "belt/network";
+
     /// Marks servers whose creation counts as failed without a start and a private address. Earlier versions accepted such servers.
     static final String CHECKED = "belt/checked";
 

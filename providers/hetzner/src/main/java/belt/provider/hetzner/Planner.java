@@ -41,7 +41,7 @@ record Planner(
     /// Keys of a batch's resolved values: locations to try next, the first address of its network, and its placement group.
     static final String ELSEWHERE = MachineSpec.FALLBACK_REGIONS;
 
-    private static final String NETWORK = "network";
+    static final String NETWORK = "network";
     private static final String GROUP = "group";
 
     /// Those that {@link #prepare} adds.

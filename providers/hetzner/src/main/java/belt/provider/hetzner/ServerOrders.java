@@ -129,6 +129,7 @@ final class ServerOrders {
         var labels = new TreeMap<>(Names.encode(spec.labels()));
         labels.putAll(names.own());
         labels.putAll(Map.of(Names.BATCH, batch.id(), Names.MACHINE, machine, Names.CHECKED, ""));
+        labels.put(Names.NETWORK, spec.resolved().getOrDefault(Planner.NETWORK, ""));
         var body =
                 new TreeMap<String, Object>(
                         Map.of(

@@ -3,6 +3,7 @@ package belt.provider.hetzner;
 import belt.provider.Machine;
 import belt.provider.MachineBuilder;
 import belt.provider.MachineNetwork;
+import belt.provider.MachineState;
 import belt.provider.Price;
 import belt.provider.Surroundings;
 import java.time.Duration;
@@ -92,14 +93,19 @@ final class Servers {
                                 catalogue
                                         .findPrice(server.object("server_type"), region)
                                         .map(Price::perHour)
-                                        .orElse(null))
-                        .network(
-                                new MachineNetwork(
-                                        PrivateNetwork.of(inside)
-                                                .map(each -> each.site().name())
-                                                .orElse("hetzner/" + server.text("id")),
-                                        inside.isEmpty() ? address : inside,
-                                        address));
-        return states.withState(machine, server, !inside.isEmpty()).build();
+                                        .orElse(null));
+        MachineState state = states.withState(machine, server, !inside.isEmpty()).build().state();
+        // A server that is not attached yet must not count as a second site.
+        String network =
+                inside.isEmpty() && (state == MachineState.NEW || state == MachineState.FAILED)
+                        ? labels.getOrDefault(Names.NETWORK, "")
+                        : inside;
+        String site =
+                PrivateNetwork.of(network)
+                        .map(each -> each.site().name())
+                        .orElse("hetzner/" + server.text("id"));
+        return machine.network(
+                        new MachineNetwork(site, inside.isEmpty() ? address : inside, address))
+                .build();
     }
 }

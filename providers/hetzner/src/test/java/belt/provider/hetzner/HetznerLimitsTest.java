@@ -56,6 +56,20 @@ class HetznerLimitsTest {
     }
 
     @Test
+    void aNewServerIsInItsSiteBeforeItHasAPrivateAddress() throws InterruptedException {
+        try (MachineProvider provider = open("demo", Map.of())) {
+            Machine ordered = HetznerBed.create(provider, List.of("w1")).getFirst();
+            Machine listed = provider.list(Selection.cluster()).getFirst();
+            assertThat(List.of(ordered, listed))
+                    .allSatisfy(each -> {
+                        assertThat(each.addresses())
+                                .noneMatch(address -> address.startsWith("172.16."));
+                        assertThat(each.network().site()).isEqualTo("hetzner/eu-central");
+                    });
+        }
+    }
+
+    @Test
     void moreMachinesThanANetworkAndTheBudgetHoldAreMadeWithoutARefusal()
             throws InterruptedException {
         cloud.leaveCalls(130);
