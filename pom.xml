@@ -428,6 +428,22 @@
         </pluginManagement>
       </build>
     </profile>
+    <!-- .ci/run supplies the classes that its first stage compiled -->
+    <profile>
+      <id>compiled</id>
+      <activation><property><name>belt.compiled</name></property></activation>
+      <build>
+        <pluginManagement>
+          <plugins>
+            <plugin>
+              <groupId>org.apache.maven.plugins</groupId>
+              <artifactId>maven-compiler-plugin</artifactId>
+              <configuration><skipMain>true</skipMain><skip>true</skip></configuration>
+            </plugin>
+          </plugins>
+        </pluginManagement>
+      </build>
+    </profile>
     <profile>
       <id>full</id>
       <activation>
