@@ -26,7 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// The releases, data and migrations of a Compose project, in a cluster in this process.
-@Tag("slow")
+@Tag("full")
 class ProjectReleasesTest {
     private static final String WEB =
             "web: {image: hello, environment: [V], secrets: [key], deploy: {update_config: {monitor: 1ms}}}";

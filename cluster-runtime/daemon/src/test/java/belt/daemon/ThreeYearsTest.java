@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Three years of a cluster with two long power-offs. The only manual step is the one that an alert asks for.
-@Tag("slow")
+@Tag("full")
 class ThreeYearsTest {
     @AutoClose private final AgingCluster aging = new AgingCluster(3, 1);
     private final TestCluster cluster = aging.cluster;
