@@ -86,6 +86,7 @@
     <version.jackson>2.22.4</version.jackson>
     <version.jetty>12.1.15</version.jetty>
     <version.jsch>2.28.8</version.jsch>
+    <version.json-schema-validator>2.0.8</version.json-schema-validator>
     <version.jspecify>1.0.0</version.jspecify>
     <version.conscrypt>2.9.0</version.conscrypt>
     <version.junit>6.1.3</version.junit>
@@ -210,6 +211,14 @@
       <dependency><groupId>commons-io</groupId><artifactId>commons-io</artifactId><version>2.21.0</version></dependency>
       <dependency><groupId>org.apache.commons</groupId><artifactId>commons-lang3</artifactId><version>3.22.0</version></dependency>
       <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-annotations</artifactId><version>2.22</version></dependency>
+      <dependency>
+        <groupId>com.networknt</groupId><artifactId>json-schema-validator</artifactId><version>${version.json-schema-validator}</version>
+        <exclusions>
+          <!-- the tests use the Jackson and the YAML parser that belt already has -->
+          <exclusion><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></exclusion>
+          <exclusion><groupId>com.fasterxml.jackson.dataformat</groupId><artifactId>jackson-dataformat-yaml</artifactId></exclusion>
+        </exclusions>
+      </dependency>
       <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit</artifactId><version>${version.archunit}</version></dependency>
     </dependencies>
   </dependencyManagement>

@@ -25,6 +25,7 @@
     <dependency><groupId>com.github.docker-java</groupId><artifactId>docker-java-transport-httpclient5</artifactId></dependency>
     <dependency><groupId>com.github.mwiede</groupId><artifactId>jsch</artifactId></dependency>
     <dependency><groupId>com.myjeeva.digitalocean</groupId><artifactId>digitalocean-api-client</artifactId></dependency>
+    <dependency><groupId>com.networknt</groupId><artifactId>json-schema-validator</artifactId></dependency>
     <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit</artifactId></dependency>
     <dependency><groupId>dnsjava</groupId><artifactId>dnsjava</artifactId></dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>

@@ -151,7 +151,8 @@ public final class Globals {
         return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
-    private static BeltException notAmong(String text, List<String> choices) {
+    /// The error for a word that is not one of the choices.
+    public static BeltException notAmong(String text, List<String> choices) {
         String hint = Nearest.hint(text, choices);
         return new BeltException.InvalidInput(
                         RequestProblem.BAD_VALUE,

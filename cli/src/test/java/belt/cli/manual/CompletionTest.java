@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import belt.cli.Belt;
 import belt.cli.term.Io;
 import belt.cli.term.Terminals;
+import belt.operations.up.schema.EditorSchemas;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -19,6 +20,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -129,6 +131,12 @@ class CompletionTest {
         String out = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertThat(process.waitFor()).as(out).isZero();
         return out.lines().map(line -> line.split("\t")[0]).toList();
+    }
+
+    @Test
+    void printsTheSchemasForEditors() {
+        assertThat(script("belt.yaml")).isEqualTo(EditorSchemas.clusterFile());
+        assertThat(script("x-belt")).isEqualTo(EditorSchemas.composeFile());
     }
 
     private String script(String shell) {

@@ -11,11 +11,13 @@ import belt.operations.applications.compose.ComposeFiles;
 import belt.operations.applications.compose.ProjectReader;
 import belt.operations.up.clusterfile.ClusterFile;
 import belt.operations.up.clusterfile.ClusterFileReader;
+import belt.operations.up.schema.EditorSchemas;
 import belt.operations.workspace.file.FileProblem;
 import belt.operations.workspace.invocation.Environment;
 import belt.operations.workspace.state.ClusterName;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
@@ -24,6 +26,9 @@ import java.util.Optional;
 
 /// Offers to write `belt.yaml` in a directory that has none.
 final class StarterFile {
+    /// Kept beside the cluster file, so that the reference to it works in every clone of the project.
+    private static final String SCHEMA = "belt.schema.json";
+
     private StarterFile() {}
 
     /// @return empty if there is nothing to offer; with `--plan`, the file that would be written
@@ -60,7 +65,10 @@ final class StarterFile {
         StarterOptions.FirstMachine machine =
                 options.choose(call, project.filter(each -> !each.builds().isEmpty()).isPresent());
         String text =
-                Yaml.text(Map.of("cluster", name))
+                "# yaml-language-server: $schema=./"
+                        + SCHEMA
+                        + "\n"
+                        + Yaml.text(Map.of("cluster", name))
                         + Yaml.text(Map.of("provider", machine.destination().provider().name()))
                         + "machines:\n"
                         + machine.yaml().indent(2)
@@ -75,13 +83,18 @@ final class StarterFile {
         text.indent(2).lines().forEach(call.out()::say);
         if (call.access().writes()) {
             call.onCluster(name).prompt().confirm("Write " + path + "?");
-            call.io().environment().expectFile(path);
-            write(path, text);
+            Path schema = directory.resolve(SCHEMA);
+            if (!Files.exists(schema, LinkOption.NOFOLLOW_LINKS)) {
+                write(environment, schema, EditorSchemas.clusterFile());
+                call.out().say("wrote " + SCHEMA + " for your editor; commit it with belt.yaml");
+            }
+            write(environment, path, text);
         }
         return Optional.of(file);
     }
 
-    private static void write(Path path, String text) {
+    private static void write(Environment environment, Path path, String text) {
+        environment.expectFile(path);
         try {
             Files.writeString(path, text, StandardOpenOption.CREATE_NEW);
         } catch (IOException e) {

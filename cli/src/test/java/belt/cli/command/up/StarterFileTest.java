@@ -13,6 +13,7 @@ import belt.cli.term.Io;
 import belt.cli.term.Terminals;
 import belt.core.BeltException;
 import belt.operations.up.clusterfile.ClusterFile;
+import belt.operations.up.schema.EditorSchemas;
 import belt.provider.Missing;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -48,6 +49,7 @@ class StarterFileTest {
         assertThat(directory.resolve("belt.yaml"))
                 .hasContent(
                         """
+                        # yaml-language-server: $schema=./belt.schema.json
                         cluster: app-3d-shop
                         provider: generic
                         machines:
@@ -58,6 +60,15 @@ class StarterFileTest {
                               ssh-user: ada
                         project: .
                         """);
+        assertThat(directory.resolve("belt.schema.json")).hasContent(EditorSchemas.clusterFile());
+    }
+
+    @Test
+    void keepsAnExistingSchema() throws IOException {
+        Path schema = Files.writeString(directory.resolve("belt.schema.json"), "{}");
+        offer("", "-y", "--server", "box");
+        assertThat(schema).hasContent("{}");
+        assertThat(directory.resolve("belt.yaml")).exists();
     }
 
     @Test
@@ -65,7 +76,7 @@ class StarterFileTest {
         for (String typed : List.of("", "server\n", "hetzner\n")) {
             assertThatThrownBy(() -> offer(typed)).isInstanceOf(BeltException.Refused.class);
         }
-        assertThat(directory.resolve("belt.yaml")).doesNotExist();
+        assertThat(directory).isDirectoryNotContaining("glob:**/belt.*");
     }
 
     @Test
@@ -91,7 +102,7 @@ class StarterFileTest {
     void aLocalMachineGetsAnEngineThatBuilds() {
         assertThat(offer("", "--provider", "local", "--plan").machines().getFirst().image())
                 .isEqualTo("current-engine");
-        assertThat(directory.resolve("belt.yaml")).doesNotExist();
+        assertThat(directory).isDirectoryNotContaining("glob:**/belt.*");
     }
 
     @Test
@@ -128,7 +139,7 @@ class StarterFileTest {
             assertThatThrownBy(() -> offer("", ("-y " + line).split(" ")), line)
                     .isInstanceOf(BeltException.InvalidInput.class);
         }
-        assertThat(directory.resolve("belt.yaml")).doesNotExist();
+        assertThat(directory).isDirectoryNotContaining("glob:**/belt.*");
     }
 
     private ClusterFile offer(String typed, String... words) {

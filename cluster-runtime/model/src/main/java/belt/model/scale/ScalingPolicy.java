@@ -23,7 +23,7 @@ public record ScalingPolicy(
         @Nullable Target memory,
         Duration upAfter,
         Duration downAfter) {
-    private static final long MAX_REPLICAS = 1_000_000;
+    public static final int MAX_REPLICAS = 1_000_000;
     private static final Duration UP_AFTER = Duration.ofSeconds(30);
     private static final Duration DOWN_AFTER = Duration.ofMinutes(5);
     private static final Duration MIN_DELAY = Duration.ofSeconds(3);

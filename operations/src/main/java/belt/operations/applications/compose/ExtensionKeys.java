@@ -1,6 +1,7 @@
 package belt.operations.applications.compose;
 
 import belt.core.yaml.YamlNode;
+import belt.model.scale.ScalingPolicy;
 import belt.model.schedule.Cron;
 import belt.model.schedule.Schedule;
 import belt.model.setting.BackupSettings;
@@ -13,13 +14,14 @@ import belt.operations.workspace.file.ValueType.Choice;
 import belt.operations.workspace.file.ValueType.ListOf;
 import belt.operations.workspace.file.ValueType.OneOf;
 import belt.operations.workspace.file.ValueType.Parsed;
+import belt.operations.workspace.file.ValueType.Range;
 import belt.operations.workspace.file.ValueType.Section;
 import java.util.Map;
 
 /// Defines the keys under `x-belt`, which Docker's tools ignore. As elsewhere in a Compose file, values may contain variables, a key without
 /// a value counts as omitted, and unknown keys that start with `x-` are ignored.
 public final class ExtensionKeys {
-    static final String KEY = "x-belt";
+    public static final String KEY = "x-belt";
 
     private static final Parsed CRON =
             Parsed.scalar(
@@ -52,15 +54,13 @@ public final class ExtensionKeys {
     private static final Parsed SCHEDULE =
             new Parsed(new OneOf(CRON, LONG_SCHEDULE), ExtensionKeys::schedule);
 
+    private static final Parsed REPLICAS =
+            checkedWithService(new Range(1, ScalingPolicy.MAX_REPLICAS));
+
     private static final Section AUTOSCALE =
             Section.of(
-                    Key.optional(
-                                    "min",
-                                    checkedWithService(Basic.COUNT),
-                                    "Minimum number of replicas")
-                            .withDefault(1),
-                    Key.required(
-                            "max", checkedWithService(Basic.COUNT), "Maximum number of replicas"),
+                    Key.optional("min", REPLICAS, "Minimum number of replicas").withDefault(1),
+                    Key.required("max", REPLICAS, "Maximum number of replicas"),
                     Key.optional(
                             "cpus",
                             checkedWithService(Basic.STRING),

@@ -14,7 +14,7 @@ import belt.operations.workspace.file.ValueType.Section;
 
 /// Defines the keys of `belt.yaml`. Error messages list the keys of a section in this order.
 public final class ClusterFileKeys {
-    static final String DEFAULT_PROVIDER = "local";
+    public static final String DEFAULT_PROVIDER = "local";
 
     static final Choice ROLE = Choice.of("manager", "worker");
     static final Choice AVAILABILITY = Choice.of("active", "pause", "drain");

@@ -3,7 +3,7 @@ package belt.operations.workspace.file;
 import java.time.Duration;
 import java.util.Locale;
 
-/// The definition of a key of `belt.yaml` or `x-belt`. The readers and the tables in the manual both use it.
+/// The definition of a key of `belt.yaml` or `x-belt`. The readers, the JSON Schemas and the tables in the manual use it.
 ///
 /// @param defaultValue as it would be written in the file; empty if there is none, or if it depends on other keys
 /// @param description one line of Markdown, whose links are relative to the reference pages

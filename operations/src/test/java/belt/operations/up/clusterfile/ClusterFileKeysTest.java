@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import belt.core.BeltException;
+import belt.core.ProblemCode;
 import belt.core.yaml.YamlProblem;
 import belt.model.ServiceSettings;
 import belt.model.route.Routing;
 import belt.model.scale.Autoscale;
 import belt.operations.applications.compose.ExtensionKeys;
+import belt.operations.applications.stack.StackProblem;
 import belt.operations.workspace.file.Key;
 import belt.operations.workspace.file.ValueType;
 import belt.operations.workspace.file.ValueType.Choice;
@@ -108,7 +110,7 @@ class ClusterFileKeysTest {
                 extension(
                         "autoscale",
                         "%s",
-                        Map.of("max", "5", "cpus", "0.5"),
+                        Map.of("max", "1000000", "cpus", "0.5"),
                         settings -> settings.scaling().find()),
                 extension(
                         "schedule",
@@ -158,8 +160,12 @@ class ClusterFileKeysTest {
             } else if (type instanceof Range(int min, int max)) {
                 sample.read(key, Integer.toString(min));
                 sample.read(key, Integer.toString(max));
-                assertRejected(sample, key, Integer.toString(min - 1), YamlProblem.BAD_VALUE);
-                assertRejected(sample, key, Integer.toString(max + 1), YamlProblem.BAD_VALUE);
+                ProblemCode code =
+                        sample.section().equals(extensionSection("autoscale"))
+                                ? StackProblem.AUTOSCALE
+                                : YamlProblem.BAD_VALUE;
+                assertRejected(sample, key, Integer.toString(min - 1), code);
+                assertRejected(sample, key, Integer.toString(max + 1), code);
             }
         }
     }
@@ -169,7 +175,7 @@ class ClusterFileKeysTest {
         assertThat(extensionSection("autoscale").names()).isEqualTo(Autoscale.KEYS);
     }
 
-    private static void assertRejected(Sample sample, Key key, String value, YamlProblem code) {
+    private static void assertRejected(Sample sample, Key key, String value, ProblemCode code) {
         assertThatThrownBy(() -> sample.read(key, value), "%s: %s", key.name(), value)
                 .isInstanceOfSatisfying(
                         BeltException.class, e -> assertThat(e.code()).isEqualTo(code));

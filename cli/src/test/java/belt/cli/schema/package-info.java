@@ -1,0 +1,4 @@
+@NullMarked
+package belt.cli.schema;
+
+import org.jspecify.annotations.NullMarked;
