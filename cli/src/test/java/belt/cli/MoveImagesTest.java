@@ -3,6 +3,8 @@ package belt.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import belt.agent.describe.NodeDescriber;
+import belt.cli.hosts.ChangeGate;
+import belt.core.Deadline;
 import belt.daemon.testkit.TestNode;
 import belt.http.server.ApiServer;
 import belt.http.server.Exchange;
@@ -20,8 +22,12 @@ import org.junit.jupiter.api.Test;
 class MoveImagesTest {
     private static final String MOVE = "volume move --no-copy --accept-risk data-loss data ";
 
+    /// The leader holds a request for 3 seconds. A client that backed off would pause for 5 more, and miss a pull that fails meanwhile.
+    private static final Duration MAX_REQUEST_INTERVAL = Duration.ofSeconds(7);
+
     private volatile boolean registryWorks;
     private volatile boolean pulled;
+    private volatile boolean askedLate;
 
     @Test
     void noTaskStopsUntilTheTargetHasTheImage() throws Exception {
@@ -44,12 +50,16 @@ class MoveImagesTest {
             var socket = new Listener.Unix(target.config().stateDir().resolve("no-engine"), "belt");
             try (var _ =
                     ApiServer.start(
-                            List.of(socket), "Docker", Duration.ofSeconds(20), this::engine)) {
+                            List.of(socket),
+                            "Docker",
+                            Duration.ofSeconds(20),
+                            exchange -> engine(exchange, cluster.gate()))) {
                 BeltRun run = cluster.operator();
                 assertThat(run.run(HostedCluster.words(MOVE + "node2"))).isNotZero();
                 assertThat(run.err)
                         .contains("node2 cannot get the image of db", "registry is down");
                 assertThat(cluster.tasks()).isEqualTo(before);
+                assertThat(askedLate).as("the client backed off during the pull").isFalse();
 
                 registryWorks = true;
                 cluster.belt(MOVE + "node2");
@@ -60,12 +70,19 @@ class MoveImagesTest {
         }
     }
 
-    private void engine(Exchange exchange) throws InterruptedException {
+    private static boolean hasAskedAgain(ChangeGate gate) {
+        return gate.changes().stream()
+                .anyMatch(change -> change.what().contains("/prefetch") && change.time() > 1);
+    }
+
+    private void engine(Exchange exchange, ChangeGate gate) throws InterruptedException {
         if (!exchange.path().endsWith("/images/create")) {
             throw ApiError.notFound("no such image");
         }
-        if (!registryWorks) {
-            Thread.sleep(Duration.ofSeconds(4)); // fails after the leader's first response
+        // The pull fails only after the leader's first response.
+        if (!Deadline.in(MAX_REQUEST_INTERVAL)
+                .await(Duration.ofMillis(20), () -> hasAskedAgain(gate))) {
+            askedLate = true;
         }
         pulled = registryWorks;
         String progress = pulled ? "{}" : "{\"error\": \"registry is down\"}";
