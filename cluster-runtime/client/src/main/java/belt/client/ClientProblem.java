@@ -25,6 +25,9 @@ public enum ClientProblem implements ProblemCode {
     EXISTS(
             "api.exists-already",
             "Choose a different name, or update or remove the existing object"),
+    STATE_CONFLICT(
+            "api.state-conflict",
+            "Resolve the conflict shown in the error, or wait if it is temporary, then run the command again"),
     UNAVAILABLE(
             "api.no-manager",
             "Select a manager with --host, or add the node to the cluster with belt swarm join MANAGER NODE"),
