@@ -20,22 +20,32 @@ public record Overview(Tree tree, Io io) {
     /// The first words that most work needs, by what one wants to do.
     private static final String FRONT =
             """
-            belt: create a cluster and run containers on it, on one machine or thousands
+            belt: run a Compose project on a few servers, or operate a fleet of thousands
 
             start here
-              up          Create or update the cluster defined in belt.yaml
+              up          Deploy the Compose project or belt.yaml in this directory
               down        Remove the cluster and all its machines
 
             run applications
               compose     Run a Docker Compose project
               stack       Deploy Compose files as Swarm stacks
-              service     Create, scale and update services
+              service     Create, scale, update and roll back services
               secret      Manage passwords and keys for services
               config      Manage configuration files for services
               network     Manage overlay networks
               volume      Move, back up and restore volumes
               exec        Run a command in a container or on machines
               docker      Run the Docker CLI against the cluster
+
+            build a fleet from ranges
+              create      Create machines: belt create 4gb 'node[1:100]'
+              swarm       Start a cluster and join nodes: belt swarm join node1 'node[2:100]'
+              tune        Tune the kernel for the size of the cluster
+              active      Select the node that receives your requests
+              ls          List machines
+              ip          Print a machine's IP address
+              ssh         Log in to a machine
+              rm          Remove machines
 
             monitor and troubleshoot
               dashboard   Show a live overview of the cluster
@@ -45,17 +55,10 @@ public record Overview(Tree tree, Io io) {
               events      Stream cluster events in real time
 
             maintain the cluster
-              upgrade     Upgrade the nodes while their services keep running
+              upgrade     Upgrade managers and workers while services keep running
               repair      Reprovision nodes to fix their configuration
               node        List, drain, promote and replace nodes
               cluster     List, back up and restore clusters
-
-            manage machines without a cluster file
-              create      Create machines and provision them as nodes
-              join        Join machines to the cluster
-              ls          List machines
-              ssh         Log in to a machine
-              rm          Remove machines
 
             Run belt COMMAND --help for help with a command, or belt help CODE for help with an error.
             Run belt help commands to list all commands, or belt help topics to browse the manual.
