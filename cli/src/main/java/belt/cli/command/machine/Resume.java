@@ -23,12 +23,17 @@ import belt.operations.membership.upgrade.ManagerUpgradePlan;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.cluster.OutcomeSummary;
 import belt.operations.workspace.invocation.Risk;
+import belt.operations.workspace.invocation.Risks;
 import belt.provider.Machine;
 import java.util.Collection;
 import java.util.List;
 
 /// `belt resume` and `belt rollback`: finish or undo interrupted creates.
 final class Resume implements Command {
+    private static final String NOT_A_RELEASE =
+            "belt rollback deletes the machines of an interrupted create operation. To undo a deployment,"
+                    + " run belt compose rollback or belt service rollback SERVICE";
+
     private final boolean undo;
     private final Opt<Boolean> bare =
             Opt.flag("--bare").help("create machines without installing Docker Engine or beltd");
@@ -51,6 +56,7 @@ final class Resume implements Command {
                                         "belt rollback",
                                         "roll back all interrupted operations after confirmation")
                                 .example("belt rollback 7f3a0c12", "roll back one operation")
+                                .note(NOT_A_RELEASE + ".")
                         : Spec.of(
                                         Spec.Group.MACHINES,
                                         "resume",
@@ -72,6 +78,9 @@ final class Resume implements Command {
 
     @Override
     public int run(Call call) throws InterruptedException {
+        if (undo) {
+            call.out().warn(NOT_A_RELEASE);
+        }
         ClusterContext clusterContext = ClusterContext.of(call.invocation(), call.cluster());
         if (call.planning()) {
             OpenCreations open = OpenCreations.of(clusterContext);
@@ -171,16 +180,15 @@ final class Resume implements Command {
 
     private static void rollback(Call call, ClusterContext clusterContext, Creation creation)
             throws InterruptedException {
-        long there = creation.items().stream().filter(item -> !item.id().isEmpty()).count();
+        // A machine can exist before its ID is recorded, so the question names all that were
+        // requested.
         call.prompt()
                 .confirm(
-                        "Remove the "
-                                + there
-                                + " machines of create operation "
-                                + creation.operation()
-                                + " in "
-                                + clusterContext.cluster().name()
-                                + ", including all data?",
+                        "Remove the machines of create operation %s in %s (%s), including all data?"
+                                .formatted(
+                                        creation.operation(),
+                                        clusterContext.cluster().name(),
+                                        Risks.named(creation.request().names())),
                         Risk.DATA_LOSS);
         try (Progress progress = call.progress("rollback")) {
             call.out().expectResults();

@@ -12,6 +12,7 @@ import belt.core.Deadline;
 import belt.core.NaturalOrder;
 import belt.core.Nearest;
 import belt.core.Words;
+import belt.operations.applications.compose.ComposeFiles;
 import belt.operations.machines.machine.MachinePower;
 import belt.operations.workspace.WorkspaceWiring;
 import belt.operations.workspace.cluster.ClusterContext;
@@ -42,7 +43,8 @@ final class Status implements Command {
                 .example("belt status", "show the current counts")
                 .example(
                         "belt status --wait active=4 --timeout 5m",
-                        "wait until four machines are active");
+                        "wait until four machines are active")
+                .note("For the status of an application, run belt compose ps or belt service ls.");
     }
 
     @Override
@@ -50,6 +52,12 @@ final class Status implements Command {
         ClusterContext clusterContext = ClusterContext.of(call.invocation(), call.cluster());
         if (call.find(wait).isEmpty()) {
             show(call, new WorkspaceWiring(clusterContext).listing().refreshed(false));
+            if (!call.out().structured() && ComposeFiles.isInProject(call.io().directory())) {
+                call.io().out().flush();
+                call.out()
+                        .say(
+                                "belt status counts machines; to see this project's containers, run belt compose ps");
+            }
             return Exit.DONE;
         }
         String text = call.find(wait).orElseThrow();

@@ -97,6 +97,11 @@ public record ComposeFiles(List<String> files, Path directory, List<Path> envFil
                         given.isEmpty() ? dotEnvFiles(environment, directory, start) : given));
     }
 
+    /// Whether a directory or one of its parents has a Compose file with a default name. Reads no file.
+    public static boolean isInProject(Path directory) {
+        return !search(directory, true).isEmpty();
+    }
+
     /// The directory's name as a project name; may be empty.
     public String defaultName() {
         return normalize(Objects.toString(directory.getFileName(), ""));
