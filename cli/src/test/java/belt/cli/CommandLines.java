@@ -182,6 +182,7 @@ final class CommandLines {
                     service scale --detach web=4
                     service update --detach --image hello:2 web
                     service update --detach --rollback web
+                    service rollback --detach web
                     service rm web
                     secret create word shop.yaml
                     secret rm spare

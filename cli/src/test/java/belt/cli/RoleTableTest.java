@@ -48,6 +48,7 @@ class RoleTableTest {
             why node2
             stack deploy --resolve-image never -c shop.yaml shop
             compose up -d -f shop.yaml -p shop
+            service rollback --detach old_web
             service scale web=2
             service update --image hello:2 web
             compose exec -p old web true

@@ -29,7 +29,6 @@ record PlanCheck(SavedPlan saved, String command, String file, Reporter out) {
                     "stack deploy",
                     "service create",
                     "service update",
-                    "service rollback",
                     "network create",
                     "secret create",
                     "config create");

@@ -16,6 +16,7 @@ public final class ServiceCommands implements Catalog {
                 "service inspect",
                 "service scale",
                 "service update",
+                "service rollback",
                 "service rm",
                 "rebalance",
                 "why",
@@ -33,6 +34,7 @@ public final class ServiceCommands implements Catalog {
             case "service inspect" -> new ServiceInspect();
             case "service scale" -> new ServiceScale();
             case "service update" -> new ServiceUpdate();
+            case "service rollback" -> new ServiceRollback();
             case "rebalance" -> new Rebalance();
             case "why" -> new Why();
             case "top" -> new Top();

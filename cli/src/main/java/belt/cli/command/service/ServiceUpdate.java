@@ -2,11 +2,8 @@ package belt.cli.command.service;
 
 import belt.cli.command.Call;
 import belt.cli.command.Command;
-import belt.cli.command.Execution;
 import belt.cli.command.Opt;
-import belt.cli.command.RelocationGuard;
 import belt.cli.command.Spec;
-import belt.cli.output.Result;
 import belt.client.ClusterClient;
 import belt.client.Preflight;
 import belt.client.ServiceSummary;
@@ -15,24 +12,13 @@ import belt.core.Constraint;
 import belt.core.Secret;
 import belt.model.ServiceMode;
 import belt.model.ServiceSpec;
-import belt.operations.access.api.Apis;
-import belt.operations.access.api.SpecDiff;
-import belt.operations.applications.ApplicationsWiring;
 import belt.operations.applications.compose.CommandWords;
-import belt.operations.applications.relocation.Forecast;
-import belt.operations.applications.service.ForeignWriters;
 import belt.operations.applications.service.ImageDigests;
 import belt.operations.applications.service.ResourceKind;
-import belt.operations.applications.service.TaskLimit;
-import belt.operations.applications.stack.ClaimPlan;
-import belt.operations.applications.stack.HostAccessPlan;
 import belt.operations.workspace.invocation.RequestProblem;
-import belt.operations.workspace.plan.PlannedChange;
-import belt.spec.json.SpecCodec;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /// `belt service update`.
@@ -65,8 +51,7 @@ final class ServiceUpdate implements Command {
             Opt.flag("--force").help("replace the tasks even if nothing has changed");
     private final Opt<Boolean> rollback =
             Opt.flag("--rollback").help("roll back to the previous spec");
-    private final Opt<Boolean> detach =
-            Opt.flag("-d, --detach").help("do not wait for the service to converge");
+    private final Opt<Boolean> detach = ServiceChange.detach();
 
     @Override
     public Spec spec() {
@@ -97,76 +82,56 @@ final class ServiceUpdate implements Command {
                         "roll out a new image, one task at a time")
                 .example(
                         "belt service update --env-add MODE=fast --update-parallelism 2 web",
-                        "update two tasks at a time")
-                .example("belt service update --rollback web", "roll back to the previous spec");
+                        "update two tasks at a time");
     }
 
     @Override
     public int run(Call call) throws InterruptedException {
-        String name = call.argument(0);
-        Apis apis = call.apis();
-        ClusterClient client = apis.manager().client();
-        ServiceSummary seen = ServiceNames.require(client, name);
-        ServiceSpec spec =
-                call.has(rollback)
-                        ? seen.previousSpec().orElse(seen.spec()).keepingScaled(seen.desired())
-                        : changed(call, client, seen, seen.spec());
-        if (call.planning() && !spec.ports().equals(seen.spec().ports())) {
-            Preflight.checkPorts(spec, client.services().list());
+        if (call.has(rollback)) {
+            rejectChanges(call);
+            // Existing scripts use this flag without --accept-risk.
+            return ServiceRollback.rollBack(
+                    call, call.has(detach), (text, _) -> call.out().warn(text));
         }
-        if (call.planning()) {
-            TaskLimit.check(client, List.of(spec));
+        ClusterClient client = call.apis().manager().client();
+        ServiceSummary seen = ServiceNames.require(client, call.argument(0));
+        ServiceSpec spec = changed(call, client, seen, seen.spec());
+        return new ServiceChange(call, client, seen, spec)
+                .run(
+                        call.has(detach),
+                        () -> ClaimNotes.show(call, client, spec),
+                        () ->
+                                update(
+                                        call,
+                                        client,
+                                        seen,
+                                        ServiceFlags.login(call, registryAuth, spec)));
+    }
+
+    private void update(Call call, ClusterClient client, ServiceSummary seen, Secret login) {
+        client.services()
+                .change(
+                        seen.id(),
+                        live ->
+                                ImageDigests.pin(
+                                        client,
+                                        changed(call, client, seen, live),
+                                        live.image(),
+                                        login),
+                        login);
+    }
+
+    /// A rollback would ignore the options that change the spec.
+    private void rejectChanges(Call call) {
+        List<Opt<?>> allowed = List.of(rollback, detach, force, registryAuth);
+        for (Opt<?> option : call.spec().options()) {
+            if (call.given(option) && !allowed.contains(option)) {
+                throw new BeltException.InvalidInput(
+                                RequestProblem.BAD_VALUE,
+                                option.longName() + " cannot be combined with --rollback")
+                        .withRemedy("belt service rollback " + call.argument(0));
+            }
         }
-        PlannedChange planned =
-                call.has(rollback) && seen.previousSpec().isEmpty()
-                        ? PlannedChange.keep("service", seen.name(), "was not updated yet")
-                        : HostAccessPlan.highlight(
-                                PlannedChange.ofFields(
-                                        "service", seen.name(), SpecDiff.lines(seen.spec(), spec)),
-                                spec);
-        var guard = new RelocationGuard(call, Forecast.ofServices(client, Map.of(seen.id(), spec)));
-        return Execution.of(call, planned)
-                .namingCluster()
-                .binding(List.of(seen.id(), SpecCodec.TASK.toJson(spec.task())))
-                .guarded(() -> {
-                    if (!call.has(rollback)) {
-                        ClaimNotes.show(call, client, spec);
-                    } else if (seen.previousSpec().isPresent()) {
-                        ClaimPlan.checkRollback(client, spec);
-                        new ForeignWriters(client, call.out()).check(List.of(spec));
-                    }
-                })
-                .guarded(() ->
-                        new ApplicationsWiring(call.invocation())
-                                .confirmInheritedPorts(List.of(spec), call.risks()))
-                .guarded(guard::confirmUpdate)
-                .run(() -> {
-                    if (call.has(rollback)) {
-                        client.services().rollback(seen);
-                    } else {
-                        Secret login = ServiceFlags.login(call, registryAuth, spec);
-                        client.services()
-                                .change(
-                                        seen.id(),
-                                        live ->
-                                                ImageDigests.pin(
-                                                        client,
-                                                        changed(call, client, seen, live),
-                                                        live.image(),
-                                                        login),
-                                        login);
-                    }
-                    guard.reassignClaims();
-                    call.out()
-                            .result(
-                                    Result.of("service", seen.name(), "updated")
-                                            .with("id", seen.id()),
-                                    name);
-                    call.io().out().flush();
-                    if (!call.has(detach)) {
-                        new ConvergenceDisplay(call, apis).await(List.of(seen.id()));
-                    }
-                });
     }
 
     private ServiceSpec changed(

@@ -7,10 +7,9 @@ import belt.cli.command.Spec;
 import belt.cli.output.Result;
 import belt.operations.applications.deploy.DeploymentWait;
 import belt.operations.applications.stack.ImageLogins;
+import belt.operations.applications.stack.RollbackChecks;
 import belt.operations.applications.stack.RollbackPlanner;
 import belt.operations.applications.stack.StackPlan;
-import belt.operations.workspace.invocation.Risk;
-import belt.operations.workspace.invocation.Risks;
 import java.util.List;
 
 /// Shows, confirms and executes the rollback of a stack, for every command that offers one.
@@ -41,7 +40,10 @@ public final class RollbackRun {
                 .run(
                         execution ->
                                 execution
-                                        .guarded(() -> confirmOpening(call, rollback.openedPorts()))
+                                        .guarded(() ->
+                                                RollbackChecks.checkPorts(
+                                                        rollback.openedPorts(),
+                                                        call.risks()::accept))
                                         .asking("Roll back stack " + stack + "?"),
                         () -> {
                             if (!call.has(detach)) {
@@ -51,15 +53,6 @@ public final class RollbackRun {
                             call.out().next("belt stack services " + stack);
                             return Exit.DONE;
                         });
-    }
-
-    private static void confirmOpening(Call call, List<String> ports) {
-        if (!ports.isEmpty()) {
-            call.risks()
-                    .accept(
-                            "the rollback makes " + Risks.named(ports) + " public again",
-                            Risk.EXPOSE);
-        }
     }
 
     /// A container that had failed in the restored release only has to start.

@@ -16,7 +16,7 @@ public enum ServiceProblem implements ProblemCode {
             "Read the tasks' errors with belt service ps NAME, then update the service or the nodes"),
     UPDATE_PAUSED(
             "service.update-paused",
-            "Read the tasks' errors with belt service ps NAME, then update again or use --rollback");
+            "Read the tasks' errors with belt service ps NAME, then update again or run belt service rollback NAME");
 
     private final String id;
     private final String fix;

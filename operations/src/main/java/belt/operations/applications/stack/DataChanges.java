@@ -22,6 +22,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -64,18 +65,22 @@ final class DataChanges {
             }
         }
         changes.removeIf(checked::contains);
-        if (changes.isEmpty()) {
-            return;
-        }
         checked.addAll(changes);
+        describe(manager, changes).ifPresent(consent);
+    }
+
+    /// Describes the changes that leave data behind; empty if none does.
+    static Optional<String> describe(ClusterClient manager, List<DataChange> changes) {
+        if (changes.isEmpty()) {
+            return Optional.empty();
+        }
         Set<String> existing = new HashSet<>(volumesWithData(manager));
         existing.removeAll(unwrittenBinds(manager, changes));
-        changes.removeIf(
-                change -> change.before().local() && !existing.contains(change.before().source()));
-        if (!changes.isEmpty()) {
-            consent.accept(
-                    changes.stream().map(DataChange::text).collect(Collectors.joining("; ")));
-        }
+        return changes.stream()
+                .filter(change ->
+                        !change.before().local() || existing.contains(change.before().source()))
+                .map(DataChange::text)
+                .reduce((first, second) -> first + "; " + second);
     }
 
     /// The affected volumes that hold only the project's files. Their nodes are asked, because the last report may predate a write.

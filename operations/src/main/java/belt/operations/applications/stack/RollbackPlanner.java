@@ -1,7 +1,6 @@
 package belt.operations.applications.stack;
 
 import belt.client.ClusterClient;
-import belt.client.PublishedPort;
 import belt.client.ServiceSummary;
 import belt.core.BeltException;
 import belt.model.Dialect;
@@ -11,8 +10,6 @@ import belt.model.NetworkSpec;
 import belt.model.ProjectMount;
 import belt.model.ServiceSpec;
 import belt.model.ServiceVolumes;
-import belt.model.image.ClusterImage;
-import belt.model.image.ImageName;
 import belt.model.state.Release;
 import belt.model.state.StackReleases;
 import belt.operations.applications.bind.BindProblem;
@@ -132,8 +129,7 @@ public final class RollbackPlanner {
 
     private Stream<String> openedPorts(ServiceSpec restored) {
         return live.service(restored.name()).stream()
-                .flatMap(current -> PortExposure.opened(current.spec(), restored))
-                .map(port -> PublishedPort.of(port) + " of " + restored.name());
+                .flatMap(current -> RollbackChecks.openedPorts(current.spec(), restored));
     }
 
     /// The step for a service that is not simply compared with the release.
@@ -317,29 +313,13 @@ public final class RollbackPlanner {
     }
 
     private void requireImages(StackPlan plan) {
-        List<String> images =
-                plan.steps().stream()
-                        .flatMap(step -> step.deployed().stream())
-                        .flatMap(spec ->
-                                spec.container().images().filter(image -> !isSeed(spec, image)))
-                        .filter(image ->
-                                ImageName.pinned(image) && ClusterImage.find(image).isPresent())
-                        .toList();
-        if (images.isEmpty()) {
-            return;
+        Optional<String> missing =
+                RollbackChecks.findMissingImage(
+                        manager, plan.steps().stream().flatMap(step -> step.deployed().stream()));
+        if (missing.isPresent()) {
+            throw cannotRestore("no node has the image " + missing.get())
+                    .withRemedy("belt image ls");
         }
-        var stored = manager.images().list();
-        for (String image : images) {
-            if (stored.stream().noneMatch(each -> image.endsWith("@" + each.digest()))) {
-                throw cannotRestore("no node has the image " + image).withRemedy("belt image ls");
-            }
-        }
-    }
-
-    /// A seed is needed only once, and is collected after that.
-    private static boolean isSeed(ServiceSpec spec, String image) {
-        return spec.container().projectMounts().stream()
-                .anyMatch(mount -> mount.seedOnly() && mount.image().equals(image));
     }
 
     private Stream<StackStep> replacedFiles(ServiceSpec spec) {

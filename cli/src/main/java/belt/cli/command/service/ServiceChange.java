@@ -1,0 +1,70 @@
+package belt.cli.command.service;
+
+import belt.cli.command.Call;
+import belt.cli.command.Execution;
+import belt.cli.command.Opt;
+import belt.cli.command.RelocationGuard;
+import belt.cli.output.Result;
+import belt.client.ClusterClient;
+import belt.client.Preflight;
+import belt.client.ServiceSummary;
+import belt.model.ServiceSpec;
+import belt.operations.access.api.SpecDiff;
+import belt.operations.applications.ApplicationsWiring;
+import belt.operations.applications.relocation.Forecast;
+import belt.operations.applications.service.TaskLimit;
+import belt.operations.applications.stack.HostAccessPlan;
+import belt.operations.workspace.plan.PlannedChange;
+import belt.spec.json.SpecCodec;
+import java.util.List;
+import java.util.Map;
+
+/// Plans, confirms and awaits the replacement of a service's spec, for both updates and rollbacks.
+///
+/// @param seen the service as the command has read it
+/// @param spec the spec that it will have
+record ServiceChange(Call call, ClusterClient client, ServiceSummary seen, ServiceSpec spec) {
+
+    static Opt<Boolean> detach() {
+        return Opt.flag("-d, --detach").help("do not wait for the service to converge");
+    }
+
+    /// @param check runs before the change, and also in a dry run
+    /// @param request sends the change to the cluster
+    int run(boolean detach, Execution.Step check, Execution.Step request)
+            throws InterruptedException {
+        if (call.planning()) {
+            if (!spec.ports().equals(seen.spec().ports())) {
+                Preflight.checkPorts(spec, client.services().list());
+            }
+            TaskLimit.check(client, List.of(spec));
+        }
+        PlannedChange planned =
+                HostAccessPlan.highlight(
+                        PlannedChange.ofFields(
+                                "service", seen.name(), SpecDiff.lines(seen.spec(), spec)),
+                        spec);
+        var guard = new RelocationGuard(call, Forecast.ofServices(client, Map.of(seen.id(), spec)));
+        return Execution.of(call, planned)
+                .namingCluster()
+                .binding(List.of(seen.id(), SpecCodec.TASK.toJson(spec.task())))
+                .guarded(check)
+                .guarded(() ->
+                        new ApplicationsWiring(call.invocation())
+                                .confirmInheritedPorts(List.of(spec), call.risks()))
+                .guarded(guard::confirmUpdate)
+                .run(() -> {
+                    request.run();
+                    guard.reassignClaims();
+                    call.out()
+                            .result(
+                                    Result.of("service", seen.name(), "updated")
+                                            .with("id", seen.id()),
+                                    call.argument(0));
+                    call.io().out().flush();
+                    if (!detach) {
+                        new ConvergenceDisplay(call, call.apis()).await(List.of(seen.id()));
+                    }
+                });
+    }
+}

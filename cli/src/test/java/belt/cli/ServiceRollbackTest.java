@@ -1,0 +1,148 @@
+package belt.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import belt.cli.command.Exit;
+import belt.cli.fake.ServedCluster;
+import belt.client.ServiceSummary;
+import belt.daemon.testkit.FakeMachine;
+import belt.model.ServiceSpec;
+import belt.model.UpdateStatus;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/// Rollbacks of one service of a Compose project, in a cluster in this process.
+@Tag("full")
+class ServiceRollbackTest {
+    private static final String ROLLBACK = "service rollback -d shop_web";
+
+    @TempDir private Path folder;
+    @AutoClose private ServedWorld world;
+    private BeltRun run;
+
+    @BeforeEach
+    void begin() throws IOException {
+        world =
+                ServedWorld.in(
+                        folder, 1, ServedCluster.settings().machines(FakeMachine::keepingImages));
+        world.push(folder, "web:1", "null");
+        run = world.run();
+        run.env.put("BELT_TIMEOUT", "60s");
+    }
+
+    private void belt(int exit, String line) {
+        run.belt(exit, line.split(" "));
+    }
+
+    private ServiceSummary web() {
+        return world.served().nodes().api().services().require("shop_web");
+    }
+
+    private ServiceSpec deploy(int version, String setting) throws IOException {
+        run.env.put("V", Integer.toString(version));
+        Files.writeString(
+                folder.resolve("compose.yaml"),
+                """
+                name: shop
+                volumes: {a: {}, b: {}}
+                secrets: {key: {environment: V}}
+                services:
+                  web:
+                    image: belt.internal/web:1
+                    environment: [V]
+                    secrets: [key]
+                    deploy: {update_config: {monitor: 1ms}, rollback_config: {monitor: 1ms}}
+                """
+                        + setting.indent(4));
+        belt(0, "compose up -d --accept-risk data-loss");
+        return web().spec();
+    }
+
+    @Test
+    void restoresSecretsFilesAndSettingsWithoutUsingUpARelease() throws IOException {
+        String bind = "volumes: ['./page:/page:ro']";
+        Files.writeString(folder.resolve("page"), "one");
+        ServiceSpec first =
+                deploy(1, bind + "\nx-belt: {autoscale: {min: 1, max: 3, cpus: 70%}}\ncpus: 0.1");
+        belt(Exit.BAD_INPUT, ROLLBACK);
+        assertThat(run.err).contains("service shop_web does not have a previous spec");
+        Files.writeString(folder.resolve("page"), "two");
+        ServiceSpec second = deploy(2, bind);
+
+        belt(0, "service rollback shop_web");
+        assertThat(run.out).isEqualTo("shop_web\n");
+        assertThat(run.err).contains("belt compose rollback -p shop");
+        assertThat(web().spec()).isEqualTo(first);
+        assertThat(web().updateStatus().map(UpdateStatus::state))
+                .contains(UpdateStatus.State.ROLLBACK_COMPLETED);
+
+        belt(0, ROLLBACK);
+        assertThat(web().spec()).isEqualTo(second);
+        belt(0, "compose rollback -y -d");
+        assertThat(web().spec().container()).isEqualTo(first.container());
+    }
+
+    @Test
+    void changesNothingIfASecretWasRemoved() throws IOException {
+        String secret = deploy(1, "").container().secrets().getFirst().name();
+        ServiceSpec second = deploy(2, "");
+        belt(0, "secret rm -y " + secret);
+        belt(Exit.BAD_INPUT, ROLLBACK);
+        assertThat(run.err).contains(secret);
+        assertThat(web().spec()).isEqualTo(second);
+    }
+
+    @Test
+    void changesNothingIfNoNodeHasTheImage() {
+        String lost = "belt.internal/lost:1@sha256:" + "a".repeat(64);
+        belt(0, "service create -d --name shop_web " + lost);
+        belt(0, "service update -d --image hello shop_web");
+        belt(10, ROLLBACK);
+        assertThat(run.err).contains("no node has the image " + lost);
+        assertThat(web().spec().image()).isEqualTo("hello");
+    }
+
+    @Test
+    void worksThroughAManagerThatCannotListImages(@TempDir Path other) {
+        try (ServedWorld withoutEngine = ServedWorld.in(other, 1)) {
+            run = withoutEngine.run();
+            belt(
+                    0,
+                    "service create -d --name shop_web belt.internal/web:1@sha256:"
+                            + "a".repeat(64));
+            belt(0, "service update -d --image hello shop_web");
+            belt(0, ROLLBACK);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    ports: ['9000:80']   | ports: []            | expose    | 9000:80/tcp of shop_web
+                    volumes: ['a:/data'] | volumes: ['b:/data'] | data-loss | shop_b
+                    """)
+    void asksForTheSameRisksAsTheRollbackOfARelease(
+            String before, String after, String risk, String subject) throws IOException {
+        ServiceSpec first = deploy(1, before);
+        ServiceSpec second = deploy(2, after);
+        belt(10, ROLLBACK + " -y");
+        assertThat(run.err).contains(risk, subject);
+        assertThat(web().spec()).isEqualTo(second);
+        belt(0, ROLLBACK + " --accept-risk " + risk);
+        assertThat(web().spec()).isEqualTo(first);
+
+        deploy(2, after);
+        belt(0, "service update --rollback -d shop_web");
+        assertThat(run.err).contains(subject);
+    }
+}

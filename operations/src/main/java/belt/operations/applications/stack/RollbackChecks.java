@@ -1,0 +1,89 @@
+package belt.operations.applications.stack;
+
+import belt.client.ClientProblem;
+import belt.client.ClusterClient;
+import belt.client.PublishedPort;
+import belt.client.image.ClusterImageSummary;
+import belt.core.BeltException;
+import belt.model.ServiceSpec;
+import belt.model.image.ClusterImage;
+import belt.model.image.ImageName;
+import belt.operations.workspace.invocation.Risk;
+import belt.operations.workspace.invocation.Risks;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.stream.Stream;
+
+/// Checks of earlier specs, for the rollback of both a release and a single service.
+public final class RollbackChecks {
+    private RollbackChecks() {}
+
+    /// Checks the rollback of one service. The leader checks its secrets, configs, networks and routes.
+    ///
+    /// @param risks receives a description of each risk, and throws if the operator does not accept it
+    /// @throws BeltException.Refused if the restored spec could not run
+    public static void checkService(
+            ClusterClient manager,
+            ServiceSpec current,
+            ServiceSpec restored,
+            BiConsumer<String, Risk> risks) {
+        ClaimPlan.checkRollback(manager, restored);
+        Optional<String> missing = findMissingImage(manager, Stream.of(restored));
+        if (missing.isPresent()) {
+            throw new BeltException.Refused(
+                            StackProblem.CANNOT_RESTORE,
+                            "cannot roll back service %s: no node has the image %s"
+                                    .formatted(current.name(), missing.get()))
+                    .withRemedy("belt image ls");
+        }
+        DataChanges.describe(manager, DataChange.between(current, restored))
+                .ifPresent(text -> risks.accept(text, Risk.DATA_LOSS));
+        checkPorts(openedPorts(current, restored).toList(), risks);
+    }
+
+    /// @param opened the ports that become public
+    public static void checkPorts(List<String> opened, BiConsumer<String, Risk> risks) {
+        if (!opened.isEmpty()) {
+            risks.accept(
+                    "the rollback makes " + Risks.named(opened) + " public again", Risk.EXPOSE);
+        }
+    }
+
+    static Stream<String> openedPorts(ServiceSpec current, ServiceSpec restored) {
+        return PortExposure.opened(current, restored)
+                .map(port -> PublishedPort.of(port) + " of " + restored.name());
+    }
+
+    /// Finds a cluster image that the specs need and that no node has.
+    static Optional<String> findMissingImage(ClusterClient manager, Stream<ServiceSpec> specs) {
+        List<String> images =
+                specs.flatMap(spec ->
+                                spec.container().images().filter(image -> !isSeed(spec, image)))
+                        .filter(image ->
+                                ImageName.pinned(image) && ClusterImage.find(image).isPresent())
+                        .toList();
+        if (images.isEmpty()) {
+            return Optional.empty();
+        }
+        List<ClusterImageSummary> stored;
+        try {
+            stored = manager.images().list();
+        } catch (BeltException.Unreachable e) {
+            if (e.code() != ClientProblem.UNAVAILABLE) {
+                throw e;
+            }
+            return Optional.empty(); // a manager without an engine cannot list images
+        }
+        return images.stream()
+                .filter(image ->
+                        stored.stream().noneMatch(each -> image.endsWith("@" + each.digest())))
+                .findFirst();
+    }
+
+    /// A seed is needed only once, and is collected after that.
+    private static boolean isSeed(ServiceSpec spec, String image) {
+        return spec.container().projectMounts().stream()
+                .anyMatch(mount -> mount.seedOnly() && mount.image().equals(image));
+    }
+}
