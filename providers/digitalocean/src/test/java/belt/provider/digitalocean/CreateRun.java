@@ -17,8 +17,6 @@ import belt.provider.Selection;
 import belt.provider.Surroundings;
 import belt.provider.digitalocean.testkit.FakeDigitalOcean;
 import belt.provider.testkit.FakeClock;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -30,26 +28,18 @@ import java.util.stream.IntStream;
 /// Many machines at the fake DigitalOcean, with its real limits and a clock that only waiting advances: creates them,
 /// waits for them, removes them, and measures the cost.
 ///
-/// @param machines how many
 /// @param creates number of create calls
 /// @param polls how often all of them were listed until they were active
 /// @param calls all calls until they were active, by method and path
 /// @param refused calls rejected by the rate limit until all were active
-/// @param limited time spent waiting for rate limits until all were active
 /// @param active time until all were active
-/// @param removed time from there until all were gone
-/// @param removalCalls number of calls for the removal
-/// @param removalsRefused how many of them were rate-limited and retried
+/// @param removalsRefused how many removal calls were rate-limited and retried
 record CreateRun(
-        int machines,
         int creates,
         int polls,
         Map<String, Integer> calls,
         int refused,
-        Duration limited,
         Duration active,
-        Duration removed,
-        int removalCalls,
         int removalsRefused) {
     private static final Duration POLL = Duration.ofSeconds(5);
 
@@ -64,7 +54,6 @@ record CreateRun(
         private final FakeClock clock;
         private final FakeDigitalOcean ocean;
         private final Path folder;
-        private Duration limited = Duration.ZERO;
 
         Run(FakeClock clock, FakeDigitalOcean ocean, Path folder) {
             this.clock = clock;
@@ -73,9 +62,6 @@ record CreateRun(
         }
 
         private synchronized void pause(Duration time, String why) throws InterruptedException {
-            if (why.startsWith("rate limit")) {
-                limited = limited.plus(time);
-            }
             clock.pause(time, why);
         }
 
@@ -120,7 +106,6 @@ record CreateRun(
                         || there.stream().anyMatch(m -> m.state() != MachineState.ACTIVE));
                 var calls = new TreeMap<>(ocean.calls());
                 int refused = ocean.refused();
-                Duration forLimits = limited;
                 var active = clock.instant();
                 ocean.forgetCalls();
                 remover.delete(there);
@@ -128,15 +113,11 @@ record CreateRun(
                     throw new IllegalStateException(ocean.paid().size() + " machines are left");
                 }
                 return new CreateRun(
-                        machines,
                         calls.getOrDefault("POST /v2/droplets", 0),
                         polls,
                         calls,
                         refused,
-                        forLimits,
                         Duration.between(began, active),
-                        Duration.between(active, clock.instant()),
-                        ocean.calls().values().stream().mapToInt(Integer::intValue).sum(),
                         ocean.refused());
             }
         }
@@ -157,39 +138,5 @@ record CreateRun(
                 }
             }
         }
-    }
-
-    /// Called by `dev/bench/create-digitalocean` with the number of machines; prints a table.
-    public static void main(String[] args) throws IOException, InterruptedException {
-        Path folder = Files.createTempDirectory("belt-bench");
-        long began = System.nanoTime();
-        CreateRun run = of(Integer.parseInt(args[0]), folder);
-        Duration took = Duration.ofNanos(System.nanoTime() - began);
-        System.out.println("| what | figure |\n|---|---|");
-        row("machines", run.machines());
-        row("create calls", run.creates());
-        row("polls of the whole list", run.polls());
-        row("all calls until every machine was active", total(run.calls()));
-        run.calls().forEach((call, count) -> row("&nbsp;&nbsp;`" + call + "`", count));
-        row("of them refused by the limits", run.refused());
-        row("waited for limits", run.limited().toSeconds() + " s");
-        row("until every machine was active", run.active().toSeconds() + " s");
-        row("calls to remove all", run.removalCalls());
-        row("of them refused by the limits, and repeated", run.removalsRefused());
-        row("until all were removed", run.removed().toSeconds() + " s");
-        row("the computer's own time", took.toMillis() + " ms");
-        for (String line : Files.readAllLines(Path.of("/proc/self/status"))) {
-            if (line.startsWith("VmHWM")) {
-                row("most memory, the fake included", line.replaceAll("\\D", "") + " kB");
-            }
-        }
-    }
-
-    private static int total(Map<String, Integer> calls) {
-        return calls.values().stream().mapToInt(Integer::intValue).sum();
-    }
-
-    private static void row(String what, Object figure) {
-        System.out.println("| " + what + " | " + figure + " |");
     }
 }
