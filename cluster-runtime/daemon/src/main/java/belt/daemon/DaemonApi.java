@@ -25,7 +25,6 @@ import belt.http.swarm.node.PruneApi;
 import belt.model.NodeDescription;
 import belt.overlay.diagnosis.NodeDiagnosis;
 import belt.pki.tls.CurrentIdentity;
-import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.Executor;
@@ -38,7 +37,6 @@ record DaemonApi(
         NodeHost runtime,
         ClusterNode node,
         InstantSource clock) {
-    private static final Duration HEAD_TIME = Duration.ofSeconds(20);
 
     /// @param front what receives the requests in place of the API, given the API
     /// @param background runs work that continues until it is interrupted
@@ -47,7 +45,7 @@ record DaemonApi(
         return ApiServer.start(
                 listeners,
                 "Docker/28.5.2",
-                HEAD_TIME,
+                ApiServer.HEAD_TIME,
                 front.apply(guarded(afterRecovery(handler(background)))));
     }
 

@@ -8,7 +8,6 @@ import belt.http.server.Listener;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -16,7 +15,6 @@ import org.slf4j.LoggerFactory;
 /// The socket on which the node's engine finds the network driver `belt`.
 final class EngineDriver implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(EngineDriver.class);
-    private static final Duration HEAD_TIME = Duration.ofSeconds(20);
     private static final int MAX_REQUEST = 1 << 20;
 
     private final ApiServer server;
@@ -37,7 +35,7 @@ final class EngineDriver implements AutoCloseable {
                 ApiServer.start(
                         List.of(new Listener.Unix(socket, "root")),
                         "belt",
-                        HEAD_TIME,
+                        ApiServer.HEAD_TIME,
                         exchange -> answer(plugin, exchange)));
     }
 

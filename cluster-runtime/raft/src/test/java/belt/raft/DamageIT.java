@@ -187,6 +187,7 @@ class DamageIT {
 
     @Test
     void aDiskWithoutRoomIsRefusedAtTheStart() throws Exception {
+        assertThat(RaftSettings.LogLimits.DEFAULT.freeBytesMin()).isEqualTo(16 << 20);
         CrashedState state = fresh(plain);
         var limits = state.settings.log();
         var greedy =

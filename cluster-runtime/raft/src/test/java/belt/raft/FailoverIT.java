@@ -15,7 +15,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
@@ -160,12 +159,8 @@ class FailoverIT {
             starve(each);
         }
 
-        long killed = System.nanoTime();
         first.kill();
         Remote next = leader();
-        System.out.println(
-                "kill -9 to the next starved leader, ms: "
-                        + TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - killed));
 
         for (int i = 0; i < 10; i++) {
             assertThat(next.ask("put after" + i)).isEqualTo("ok");
@@ -177,7 +172,6 @@ class FailoverIT {
     void aKilledLeaderIsReplacedAndNothingAcknowledgedIsLost() throws Exception {
         formGroup();
         var stored = new ArrayList<String>();
-        var times = new ArrayList<Long>();
         for (int round = 0; round < 3; round++) {
             Remote leader = leader();
             for (int i = 0; i < 20; i++) {
@@ -185,15 +179,12 @@ class FailoverIT {
                 assertThat(leader.ask("put " + name)).isEqualTo("ok");
                 stored.add(name);
             }
-            long killed = System.nanoTime();
             leader.kill();
             String name = "after" + round;
             assertThat(leader().ask("put " + name)).isEqualTo("ok");
-            times.add(TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - killed));
             stored.add(name);
             leader.start(StartMode.RESTART);
         }
-        System.out.println("kill -9 of the leader to the next accepted write, ms: " + times);
         assertThat(leader().ask("names").split(",", -1)).containsExactlyElementsOf(stored);
 
         killAll();

@@ -133,14 +133,14 @@ class OneManagerIT {
     @Test
     void refusesATransactionThatNoEntryCanHold() throws Exception {
         try (TestManager manager = fresh()) {
-            var node = Samples.node("x".repeat(RatisProperties.ENTRY_BYTES_MAX));
+            var node = Samples.node("x".repeat(1 << 20));
             assertThatThrownBy(() ->
                             manager.node().propose(Samples.create(node)).get(20, TimeUnit.SECONDS))
                     .cause()
                     .isInstanceOfSatisfying(
                             BeltException.InvalidInput.class,
                             e -> assertThat(e.code()).isEqualTo(StoreProblem.TOO_LARGE));
-            var largest = Samples.node("y".repeat(RatisProperties.ENTRY_BYTES_MAX - 500));
+            var largest = Samples.node("y".repeat((1 << 20) - 500));
             assertThat(manager.node().propose(Samples.create(largest)).get(20, TimeUnit.SECONDS))
                     .isInstanceOf(TxResult.Committed.class);
         }

@@ -120,6 +120,7 @@ class TaskTableTest {
     @Test
     @Timeout(60)
     void doesNotWaitForEverForTheFormerTask() throws InterruptedException {
+        assertThat(StoppingTasks.TIMEOUT).hasMinutes(1);
         replaceWhileStopping(true).countDown();
         var timeout = Duration.ofMillis(50);
         var stopping = new StoppingTasks(timeout);

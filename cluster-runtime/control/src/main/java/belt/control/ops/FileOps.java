@@ -34,14 +34,13 @@ public final class FileOps {
     private final ByteSize capacity;
     private final SecureRandom random = new SecureRandom();
 
-    /// With an eighth of this process's heap: writing a snapshot takes several copies of all files.
     public FileOps(Store store, Proposer proposer) {
-        this(store, proposer, new ByteSize(Runtime.getRuntime().maxMemory() / 8));
+        this(store, proposer, Runtime.getRuntime().maxMemory());
     }
 
-    /// @param capacity for the content of all secrets and configs
-    FileOps(Store store, Proposer proposer, ByteSize capacity) {
-        this.capacity = capacity;
+    /// Secrets and configs may use an eighth of the heap, because writing a snapshot takes several copies of them.
+    FileOps(Store store, Proposer proposer, long heapBytes) {
+        this.capacity = new ByteSize(heapBytes / 8);
         this.store = store;
         this.resources = new ResourceOps(store, proposer);
         this.commit = new Commit(proposer, store);

@@ -15,6 +15,8 @@ import belt.model.NodeId;
 import belt.model.NodeSpec;
 import belt.model.NodeState;
 import belt.model.Role;
+import belt.model.ServiceId;
+import belt.model.Task;
 import belt.store.Action;
 import java.time.Duration;
 import java.util.List;
@@ -23,6 +25,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class NodeLivenessTest {
@@ -52,6 +55,33 @@ class NodeLivenessTest {
         assertThat(state()).isEqualTo(NodeState.DOWN);
         greet();
         assertThat(state()).isEqualTo(NodeState.READY);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, 21", "true, 26"})
+    void theOnlyTaskOfALostNodeRunsElsewhereInTime(boolean wasLeader, int seconds) {
+        cluster.lead();
+        ServiceId web = cluster.create(Specs.replicated("web", 1));
+        cluster.settle();
+        NodeId other = cluster.join(Specs.node("node2")).id();
+        cluster.alive.remove(id);
+        if (wasLeader) {
+            cluster.propose(
+                    new Action.SetNodeRole(id, Role.MANAGER, new ManagerPeer("a:1", "a:2", "a:3")));
+            liveness.watchManagers(id::equals);
+            liveness.begin(now, PERIOD);
+        }
+
+        for (int i = 0; i < seconds; i++) {
+            assertThat(cluster.running(web)).extracting(Task::nodeId).doesNotContain(other);
+            now += CHECK;
+            cluster.pass(Duration.ofNanos(CHECK));
+            liveness.seen(other, now);
+            liveness.check(now, PERIOD);
+            cluster.settle();
+        }
+
+        assertThat(cluster.running(web)).extracting(Task::nodeId).containsExactly(other);
     }
 
     @Test

@@ -7,7 +7,6 @@ import belt.control.Specs;
 import belt.control.SteppedCluster;
 import belt.control.problem.ControlProblem;
 import belt.core.BeltException;
-import belt.core.ByteSize;
 import belt.core.Bytes;
 import belt.core.codec.RecordCodec;
 import belt.model.Cluster;
@@ -191,7 +190,10 @@ class FileOpsTest {
 
     @Test
     void refusesWhatTheManagersMemoryDoesNotHold() {
-        var few = new FileOps(cluster.store, cluster.log, new ByteSize(CONTENT.length() + 10));
+        var tooSmall = new FileOps(cluster.store, cluster.log, 8L * CONTENT.length() - 1);
+        assertThatThrownBy(() -> tooSmall.create(spec(FileKind.SECRET, "first")))
+                .hasFieldOrPropertyWithValue("code", ControlProblem.FILES_TOO_LARGE);
+        var few = new FileOps(cluster.store, cluster.log, 8L * CONTENT.length());
         String first = few.create(spec(FileKind.SECRET, "first"));
 
         assertThatThrownBy(() -> few.create(spec(FileKind.CONFIG, "second")))

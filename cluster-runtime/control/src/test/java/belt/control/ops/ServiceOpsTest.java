@@ -15,10 +15,13 @@ import belt.model.PublishMode;
 import belt.model.Service;
 import belt.model.ServiceId;
 import belt.model.ServiceSpec;
+import belt.model.TaskBudget;
 import belt.model.UpdateStatus;
 import belt.store.Action;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ServiceOpsTest {
     private final SteppedCluster cluster = new SteppedCluster();
@@ -45,6 +48,12 @@ class ServiceOpsTest {
         services.update(id, seen.meta().version(), Specs.replicated("web", 2));
 
         assertThat(service(id).spec()).isEqualTo(Specs.replicated("web", 2));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"256, 155000", "512, 320000", "1024, 640000", "2048, 1280000"})
+    void aHeapHoldsTheTasksThatTheSizingGuideStates(long heapMiB, long tasks) {
+        assertThat(TaskBudget.limitOfHeap(heapMiB << 20)).isBetween(tasks, tasks + tasks / 20);
     }
 
     @Test

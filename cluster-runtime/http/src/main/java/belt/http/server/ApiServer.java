@@ -27,16 +27,14 @@ import org.eclipse.jetty.util.thread.QueuedThreadPool;
 /// Listens on the Unix socket and on TLS, and passes every request with a well-formed head to one {@link ApiHandler} on
 /// a virtual thread. The settings and the reasons behind them are in `docs/design/http.md`.
 public final class ApiServer implements AutoCloseable {
+    /// How long a client of beltd may take for a TLS handshake or the head of a request.
+    public static final Duration HEAD_TIME = Duration.ofSeconds(20);
+
     private static final int HEAD_LIMIT_BYTES = 256 << 10;
     private static final int LONG_HEADS = 16;
     private static final int IDLE_MILLIS = 30_000;
     private static final int MAX_TRANSFER_BUFFER = 65_536;
     private static final long HEAP_BYTES = Runtime.getRuntime().maxMemory();
-
-    private static final int BODIES_BYTES = Math.clamp(HEAP_BYTES / 32, 8 << 20, 64 << 20);
-
-    /// One for each 256 kB of heap: a connection in a TLS handshake holds some 50 kB.
-    private static final int WAITING_CONNECTIONS = Math.clamp(HEAP_BYTES >> 18, 256, 2_048);
 
     /// All of TLS 1.3; for TLS 1.2 those with forward secrecy and authenticated encryption.
     private static final String[] CIPHER_SUITES = {
@@ -53,7 +51,7 @@ public final class ApiServer implements AutoCloseable {
 
     private ApiServer(Server server, Duration headTime) {
         this.server = server;
-        this.slowClients = new SlowClientLimiter(server, WAITING_CONNECTIONS);
+        this.slowClients = new SlowClientLimiter(server, SlowClientLimiter.limitOfHeap(HEAP_BYTES));
         this.headDeadline = new HeadDeadline(server, headTime);
     }
 
@@ -68,9 +66,7 @@ public final class ApiServer implements AutoCloseable {
     public static ApiServer start(
             List<Listener> listeners, String product, Duration headTime, ApiHandler handler) {
         Server jetty = new Server(threads(), null, buffers());
-        jetty.setHandler(
-                new JettyEntry(
-                        handler, product, new BodyLimiter(headTime.multipliedBy(3), BODIES_BYTES)));
+        jetty.setHandler(new JettyEntry(handler, product, new BodyLimiter(headTime, HEAP_BYTES)));
         jetty.setErrorHandler(new JsonErrors());
         jetty.setStopTimeout(0);
         ApiServer api = new ApiServer(jetty, headTime);

@@ -13,11 +13,9 @@ final class BodyLimiter {
     private final int totalBytes;
     private final Semaphore free;
 
-    /// @param time for one body
-    /// @param totalBytes for all
-    BodyLimiter(Duration time, int totalBytes) {
-        this.time = time;
-        this.totalBytes = totalBytes;
+    BodyLimiter(Duration headTime, long heapBytes) {
+        this.time = headTime.multipliedBy(3);
+        this.totalBytes = Math.clamp(heapBytes / 32, 8 << 20, 64 << 20);
         this.free = new Semaphore(totalBytes);
     }
 
@@ -25,8 +23,11 @@ final class BodyLimiter {
     final class Share implements AutoCloseable {
         private int heldBytes;
 
-        Duration time() {
-            return time;
+        /// Adds a second for each MiB.
+        ///
+        /// @param bytes the body's length, or a negative number if it is unknown
+        Duration timeFor(long bytes) {
+            return time.plusSeconds(Math.max(0, bytes) >> 20);
         }
 
         /// @throws ApiError 503 if other requests hold too much

@@ -154,10 +154,8 @@ public final class Exchange {
         if (request.getLength() > limit) {
             throw tooLarge(limit);
         }
-        Duration bodyTime = share.time();
-        // and a second more for each MiB
-        Deadline deadline =
-                Deadline.in(bodyTime.plusSeconds(Math.max(0, request.getLength()) >> 20));
+        Duration bodyTime = share.timeFor(request.getLength());
+        Deadline deadline = Deadline.in(bodyTime);
         BodySource source = new BodySource(request);
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         while (true) {

@@ -31,6 +31,11 @@ final class SlowClientLimiter implements Connection.Listener {
         this.limit = limit;
     }
 
+    /// One connection for each 256 KiB of heap, because a TLS handshake holds about 50 kB.
+    static int limitOfHeap(long heapBytes) {
+        return Math.clamp(heapBytes >> 18, 256, 2_048);
+    }
+
     @Override
     public void onOpened(Connection connection) {
         if (opened.incrementAndGet() % BATCH == 0) {

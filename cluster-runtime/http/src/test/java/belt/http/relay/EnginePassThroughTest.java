@@ -67,8 +67,14 @@ class EnginePassThroughTest {
         try (ScriptedEngine engine = engine((_, c) -> answer(c, "200 OK", ""));
                 ApiServer _ = front()) {
             try (RawClient client = client()) {
-                client.send(post("/containers/create", "Content-Length: " + length + "\r\n", "{"));
-                assertThat(client.until("}")).startsWith("HTTP/1.1 413 ");
+                client.send(
+                        post(
+                                "/containers/create",
+                                "Content-Length: " + ((8 << 20) + 1) + "\r\n",
+                                "{"));
+                assertThat(client.until("}"))
+                        .startsWith("HTTP/1.1 413 ")
+                        .contains("larger than 8388608 bytes");
             }
             try (RawClient client = client()) {
                 client.send(post("/images/load", "Content-Length: " + length + "\r\n", "tar"));

@@ -26,6 +26,8 @@ import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ApiServerTest {
     private static final ApiHandler ECHO =
@@ -111,12 +113,6 @@ class ApiServerTest {
                         .contains("{\"message\":\"")
                         .doesNotContain("<html");
             }
-            assertThat(
-                            answer(
-                                    "GET / HTTP/1.1\r\nHost: docker\r\nX: "
-                                            + "y".repeat(300_000)
-                                            + "\r\n\r\n"))
-                    .startsWith("HTTP/1.1 431 ");
         }
     }
 
@@ -210,7 +206,7 @@ class ApiServerTest {
 
     @Test
     void onlyAFewConnectionsMayHaveLongHeads() throws Exception {
-        String request = "GET / HTTP/1.1\r\nHost: docker\r\nX: " + "y".repeat(20_000) + "\r\n\r\n";
+        String request = headOf(17 << 10);
         var open = new ArrayList<RawClient>();
         try (ApiServer _ = patient(ECHO)) {
             for (int i = 0; i < 16; i++) {
@@ -220,7 +216,7 @@ class ApiServerTest {
             try (RawClient another = client()) {
                 assertThat(another.send(request).rest()).isEmpty();
             }
-            assertThat(answer(post("Content-Length: 2") + "hi")).contains("200 OK");
+            assertThat(answer(headOf(15 << 10))).contains("200 OK");
         } finally {
             for (RawClient each : open) {
                 each.close();
@@ -229,19 +225,49 @@ class ApiServerTest {
     }
 
     @Test
-    void largeBodiesShareABoundedMemory() {
-        var bodies = new BodyLimiter(Duration.ZERO, 8 << 20);
+    void aHeadIsLimitedTo256KiB() throws Exception {
+        try (ApiServer _ = patient(ECHO)) {
+            assertThat(answer(headOf(255 << 10))).startsWith("HTTP/1.1 200 ");
+            assertThat(answer(headOf(257 << 10))).startsWith("HTTP/1.1 431 ");
+        }
+    }
+
+    private static String headOf(int bytes) {
+        return "GET / HTTP/1.1\r\nHost: docker\r\nX: " + "y".repeat(bytes) + "\r\n\r\n";
+    }
+
+    @ParameterizedTest
+    @CsvSource({"-1, 60", "1000, 60", "4194304, 64"})
+    void aBodyMayTakeAMinuteAndASecondPerMiB(long bytes, long seconds) {
+        assertThat(ApiServer.HEAD_TIME).hasSeconds(20);
+        try (BodyLimiter.Share share = new BodyLimiter(ApiServer.HEAD_TIME, 1L << 30).share()) {
+            assertThat(share.timeFor(bytes)).hasSeconds(seconds);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"32, 256", "256, 1024", "4096, 2048"})
+    void theLimitOfWaitingConnectionsFollowsTheHeap(long heapMiB, int connections) {
+        assertThat(SlowClientLimiter.limitOfHeap(heapMiB << 20)).isEqualTo(connections);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"64, 8", "1024, 32", "4096, 64"})
+    void largeBodiesShareABoundedMemory(long heapMiB, int totalMiB) {
+        var bodies = new BodyLimiter(Duration.ZERO, heapMiB << 20);
+        int small = 16 << 10;
         try (BodyLimiter.Share first = bodies.share();
-                BodyLimiter.Share second = bodies.share()) {
-            first.growTo(6 << 20);
-            assertThatThrownBy(() -> second.growTo(3 << 20))
+                BodyLimiter.Share second = bodies.share();
+                BodyLimiter.Share third = bodies.share()) {
+            first.growTo(small + (totalMiB << 20) - 1);
+            second.growTo(small + 1);
+            third.growTo(small);
+            assertThatThrownBy(() -> third.growTo(small + 1))
                     .isInstanceOfSatisfying(
                             ApiError.class, e -> assertThat(e.status()).isEqualTo(503));
-            first.growTo((8 << 20) + 16_000);
-            second.growTo(16_000);
         }
         try (BodyLimiter.Share later = bodies.share()) {
-            later.growTo(8 << 20);
+            later.growTo(totalMiB << 20);
         }
     }
 

@@ -205,6 +205,14 @@ class LeaderChangeTest {
     }
 
     @Test
+    void aChangeIsRefusedWithoutALeader() throws Exception {
+        try (ApiServer _ = manager(Duration.ZERO, LEADERLESS)) {
+            assertThat(ask("DELETE /services/web HTTP/1.1\r\nHost: docker\r\n\r\n"))
+                    .contains("The swarm does not have a leader.");
+        }
+    }
+
+    @Test
     void hearThatTheLeaderIsSilent() throws Exception {
         InetSocketAddress gone;
         try (ApiServer before = leader()) {

@@ -66,6 +66,21 @@ class FailureDetectorTest {
         assertThat(detector.silent()).isEmpty();
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {1, 3})
+    void eachFurther256PeersAddAtMostASecond(int seconds) {
+        long rounds = PROMISED_ROUNDS + Duration.ofSeconds(seconds).dividedBy(PeerWatch.ROUND);
+        watch(256 * (1 + seconds), "a");
+        run(rounds, _ -> true);
+
+        // The worst case is a peer that dies just after its turn.
+        List<FailureDetector.Ping> last = detector.nextRound();
+        last.forEach(this::answer);
+        run(rounds, task -> !task.equals(last.getLast().target()));
+
+        assertThat(detector.silent()).hasSize(1);
+    }
+
     @Test
     void halfOfTheRoundsAreSkippedWithoutDelayingAVerdict() {
         watch(3, "a");
