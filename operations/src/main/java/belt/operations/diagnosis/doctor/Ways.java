@@ -8,10 +8,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/// What became of the packets along the ways of a node's users and tasks.
+/// The results of test traffic on the network paths that a node's clients and tasks use.
 ///
-/// @param report the node's own
-/// @param operator what the operator's machine met at the node's published TCP ports; it tries only some
+/// @param report the results of the node's own probes
+/// @param operator the results of connecting from the operator's computer to a sample of the node's published TCP ports
 /// @param rules the node's that dropped probes; they are looked for only after something was missing
 public record Ways(WayReport report, Map<Integer, Knock> operator, List<DropRule> rules) {
     /// Of a node that was not asked, or is too old.
