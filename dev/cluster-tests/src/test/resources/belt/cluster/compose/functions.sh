@@ -114,11 +114,16 @@ create_reference() (
     cp /var/cache/belt-judges/bin/docker-compose "$(root_of reference)/usr/libexec/docker/cli-plugins"
 )
 
-create_reference_with_images() (
+# The calling shell keeps the cache locked until it exits.
+download_programs() {
     mkdir -p "$CACHE"
     exec 9>"$CACHE/lock"
     flock 9
     nsenter "--net=${HOST_NETWORK:-/proc/self/ns/net}" bash "$RESOURCES/programs.sh" "$CACHE"
+}
+
+create_reference_with_images() (
+    download_programs
     configure_registry "$CACHE/registry"
     create_reference
     ln -s "$(root_of reference)/srv" "$WORK/compose"
