@@ -117,6 +117,26 @@ class ReturningNodeTest {
         }
     }
 
+    @Test
+    void upReportsThatItReadmitsAWorker() throws Exception {
+        try (var cluster = HostedCluster.start(2, "swarm join node1 node2")) {
+            TestNode away = cluster.hosts().nodes().node("node2");
+            String id = away.id();
+            away.awaitCertificateRecorded(cluster.hosts().nodes().store());
+            cluster.host("node2").switchOff();
+            cluster.api().resources().remove(NodeCertificate.KIND, id);
+            cluster.belt(9, "swarm ca --rotate");
+            cluster.host("node2").switchOn();
+            Files.writeString(
+                    cluster.folder().resolve("belt.yaml"),
+                    "cluster: demo\nprovider: hosted\nmachines: [{name: node1, role: manager}, {name: node2}]\n");
+
+            assertThat(cluster.belt("up").err)
+                    .contains("repairing node2", "node2 is switching to the new node CA");
+            assertThat(cluster.api().nodes().require(id).ready()).isTrue();
+        }
+    }
+
     private static String trusted(TestNode node) {
         return Pem.of(node.membership().apiTls().current().roots());
     }

@@ -1,5 +1,7 @@
 package belt.operations;
 
+import java.util.function.Consumer;
+
 /// Shows how far each node is. May be called from any thread. Closing it ends the display; what was finished stays on
 /// screen.
 public interface Progress extends AutoCloseable {
@@ -31,24 +33,30 @@ public interface Progress extends AutoCloseable {
     void close();
 
     /// Shows nothing.
-    Progress NONE =
-            new Progress() {
-                @Override
-                public void expect(int count) {}
+    Progress NONE = ofNotes(_ -> {});
 
-                @Override
-                public void state(String node, String what) {}
+    /// Shows only the notes, for work that has no display.
+    static Progress ofNotes(Consumer<String> notes) {
+        return new Progress() {
+            @Override
+            public void expect(int count) {}
 
-                @Override
-                public void done(String node, String what) {}
+            @Override
+            public void state(String node, String what) {}
 
-                @Override
-                public void failed(String node, String why) {}
+            @Override
+            public void done(String node, String what) {}
 
-                @Override
-                public void note(String line) {}
+            @Override
+            public void failed(String node, String why) {}
 
-                @Override
-                public void close() {}
-            };
+            @Override
+            public void note(String line) {
+                notes.accept(line);
+            }
+
+            @Override
+            public void close() {}
+        };
+    }
 }

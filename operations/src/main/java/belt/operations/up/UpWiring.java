@@ -111,7 +111,7 @@ public final class UpWiring {
                                 machines.provisioning(Progress.NONE)
                                         .withRunningMachines()
                                         .withHello(compose.runsHello()),
-                        () -> membership.expiredNodes(Progress.NONE),
+                        () -> membership.expiredNodes(Progress.ofNotes(context.out()::say)),
                         sshCheck,
                         access.apis(),
                         skipped,
