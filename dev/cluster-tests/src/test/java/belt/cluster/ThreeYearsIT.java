@@ -103,7 +103,7 @@ class ThreeYearsIT extends SharedCluster {
 
         ok(
                 "(. clock/clock.sh; exec \"$CLONE/belt\" cluster autoscale) >autoscaler.log 2>&1 & echo $! >autoscaler.pid");
-        await("belt why pool | grep -c 'no controller runs'", "0");
+        await("belt why pool", "(?!.*no controller is running).*1 ready node.*");
         ok("cp .belt/aging/certs/cert.pem previous.pem");
         jumpTo(1_250);
         // Any command would renew the certificate, so none runs until the autoscaler has.
