@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /// Polls the provider, with one listing at a time for all machines, and records the result.
 final class ListingPoller {
@@ -279,14 +280,29 @@ final class ListingPoller {
 
     /// Machines with an id that settled listings do not show.
     private boolean vanished(ListingMatch seen) {
-        boolean any = false;
-        Set<String> there = seen.machines().keySet();
-        for (Item item : creation.items()) {
-            if (item.isThere() && !there.contains(item.name()) && context.settledSince(item.at())) {
-                creation.write(CreationLine.VANISHED, item.name(), Map.of("id", item.id()));
-                any = true;
-            }
+        List<Item> gone =
+                creation.items().stream()
+                        .filter(item -> item.isThere() && !seen.machines().containsKey(item.name()))
+                        .filter(item -> context.settledSince(item.at()))
+                        .toList();
+        forgetUnstarted(gone);
+        for (Item item : gone) {
+            creation.write(CreationLine.VANISHED, item.name(), Map.of("id", item.id()));
         }
-        return any;
+        return !gone.isEmpty();
+    }
+
+    /// If its replacement cannot be bought, the inventory would show such a machine as starting forever.
+    private void forgetUnstarted(List<Item> gone) {
+        Set<String> ids =
+                gone.stream()
+                        .filter(ListingPoller::isStarting)
+                        .map(Item::id)
+                        .collect(Collectors.toSet());
+        if (!ids.isEmpty()) {
+            Ledger ledger = context.ledger();
+            ledger.remove(
+                    ledger.machines().stream().filter(each -> ids.contains(each.id())).toList());
+        }
     }
 }

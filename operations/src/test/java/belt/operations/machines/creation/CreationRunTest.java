@@ -90,6 +90,21 @@ class CreationRunTest {
     }
 
     @Test
+    void aMachineThatVanishedBeforeItStartedLeavesTheInventory() throws Exception {
+        cloud = new FakeCloud(clock, FakeCloud.Limits.usual().withMachines(2));
+        run(creation(2)).run(false);
+        assertThat(cluster.inventory().machines()).hasSize(2);
+        cloud.vanish("n2");
+        cloud.create("other", List.of("uses-the-quota"), "small", "north", Map.of());
+        clock.advance(Duration.ofMinutes(5));
+
+        assertThat(problems(run(reread()).run()))
+                .extracting(BeltException::code)
+                .containsExactly(ProviderProblem.QUOTA);
+        assertThat(cluster.inventory().machines()).extracting(Machine::name).containsExactly("n1");
+    }
+
+    @Test
     void aLimitOfTheAccountEndsItAndNothingIsForgotten() throws InterruptedException {
         cloud = new FakeCloud(clock, FakeCloud.Limits.usual().withMachines(25));
         Creation creation = creation(40);
