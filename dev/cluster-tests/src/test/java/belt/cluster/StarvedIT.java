@@ -50,8 +50,6 @@ class StarvedIT {
 
                     String leader = leaders().getFirst();
                     String other = MANAGERS.get((MANAGERS.indexOf(leader) + 1) % MANAGERS.size());
-                    // Otherwise the new leader moves this node's tasks after 20 seconds.
-                    belt("docker", "node", "update", "--label-add", "belt.restarting=1", leader);
                     belt("ssh", leader, "--", "kill -9 $(cat /run/belt/beltd.pid)");
                     belt(
                             "-n",
