@@ -19,6 +19,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.StringJoiner;
@@ -158,8 +159,7 @@ record Uplink(Fabric fabric, Path folder, CgroupLayout cgroups) {
                                 Command.class,
                                 Cidr.class,
                                 BeltException.class)
-                        .map(type -> type.getProtectionDomain().getCodeSource().getLocation())
-                        .map(url -> Path.of(URI.create(url.toString())))
+                        .map(Uplink::classPathEntry)
                         .distinct()
                         .toList();
         var path = new StringJoiner(":");
@@ -169,6 +169,15 @@ record Uplink(Fabric fabric, Path folder, CgroupLayout cgroups) {
             path.add(copy);
         }
         return path.toString();
+    }
+
+    /// The jar or directory that contains a class. Its `CodeSource` has no location if the class comes from an AOT cache that was
+    /// created in another directory, as in an installed package.
+    private static Path classPathEntry(Class<?> type) {
+        String resource = "/" + type.getName().replace('.', '/') + ".class";
+        String url = Objects.requireNonNull(type.getResource(resource), resource).toString();
+        String entry = url.substring(0, url.length() - resource.length());
+        return Path.of(URI.create(entry.replaceFirst("^jar:(.*)!$", "$1")));
     }
 
     private Command daemon(String name, Path base) {
