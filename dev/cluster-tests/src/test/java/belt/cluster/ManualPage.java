@@ -55,7 +55,7 @@ final class ManualPage {
         assertThat(remaining).as("code blocks in %s", path).isNotEmpty();
     }
 
-    /// Replaces an example value, such as an address, in the commands and files that follow.
+    /// Replaces an example value, such as an address, in the commands, output and files that follow.
     void substitute(String example, String actual) {
         substitutions.put(example, actual);
     }
@@ -120,6 +120,7 @@ final class ManualPage {
         List<String> printed = output.lines().map(ManualPage::squeeze).toList();
         List<String> missing =
                 run.shown().stream()
+                        .map(this::substituted)
                         .filter(line ->
                                 printed.stream().noneMatch(pattern(line).asMatchPredicate()))
                         .toList();

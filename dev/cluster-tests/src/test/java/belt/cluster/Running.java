@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 
 /// A started command.
 final class Running {
-    private static final Duration STALL_TIMEOUT = Duration.ofMinutes(6);
+    static final Duration STALL_TIMEOUT = Duration.ofMinutes(6);
     private static final int SLOW_SECONDS = 10;
 
     private final Process process;
@@ -79,14 +79,18 @@ final class Running {
     }
 
     Operator.Result end() throws InterruptedException {
+        return end(STALL_TIMEOUT);
+    }
+
+    Operator.Result end(Duration stallTimeout) throws InterruptedException {
         // belt repeats what it waits for, so only a line that it has not said before is progress
-        for (long said = -1; !process.waitFor(STALL_TIMEOUT.toSeconds(), TimeUnit.SECONDS); ) {
+        for (long said = -1; !process.waitFor(stallTimeout.toSeconds(), TimeUnit.SECONDS); ) {
             long before = said;
             said = err.stream().map(line -> line.replaceAll("\\d", "")).distinct().count();
             if (said == before) {
                 process.destroyForcibly();
                 throw new AssertionError(
-                        command + " made no progress for " + STALL_TIMEOUT + ": " + err);
+                        command + " made no progress for " + stallTimeout + ": " + err);
             }
         }
         for (Thread reader : readers) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.regex.Pattern;
@@ -18,7 +19,17 @@ final class Terminal {
             "docker node ls --format '{{.ManagerStatus}}' | sort | xargs";
 
     private final StringBuilder profile = new StringBuilder();
+    private final Duration stallTimeout;
     private @Nullable Operator operator;
+
+    Terminal() {
+        this(Running.STALL_TIMEOUT);
+    }
+
+    /// @param stallTimeout how long a script may run without printing anything new
+    Terminal(Duration stallTimeout) {
+        this.stallTimeout = stallTimeout;
+    }
 
     /// Begins a new shell in an operator's folder.
     void open(Operator operator) {
@@ -91,7 +102,7 @@ final class Terminal {
 
     Operator.Result run(String script) {
         try {
-            return begin(script).end();
+            return begin(script).end(stallTimeout);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IllegalStateException(e);

@@ -56,7 +56,9 @@ public final class CloudBed {
         ec2.faults().delay(CHANGE);
         boolean simulating = ground.conditions().contains(Condition.SIMULATED_DROPLETS);
         simulated =
-                simulating ? new SimulatedDroplets(clone, ground.internet(), ocean::guests) : null;
+                simulating
+                        ? new SimulatedDroplets(clone, dataHome(), ground.internet(), ocean::guests)
+                        : null;
         Supplier<String> real = addresses(Wiring.DROPLETS);
         Supplier<String> farm = simulating ? addresses(SimulatedDroplets.ADDRESSES) : real;
         ocean.routeByName(name -> (SimulatedDroplets.isSimulated(name) ? farm : real).get());
@@ -134,6 +136,11 @@ public final class CloudBed {
     /// The variables that lead belt to these clouds.
     public Map<String, String> environment() {
         return Map.copyOf(environment);
+    }
+
+    /// A temporary `XDG_DATA_HOME`. Simulated machines can run the node bundles in it.
+    public Path dataHome() {
+        return ground.folder().resolve("data");
     }
 
     public NetworkBed network() {

@@ -38,7 +38,8 @@ final class SimulatedDroplets {
     private boolean inVpc;
     private volatile List<CloudGuest> others = List.of();
 
-    SimulatedDroplets(Path clone, Internet internet, Supplier<List<CloudGuest>> cloud)
+    SimulatedDroplets(
+            Path clone, Path dataHome, Internet internet, Supplier<List<CloudGuest>> cloud)
             throws IOException, InterruptedException {
         this.internet = internet;
         this.cloud = cloud;
@@ -51,12 +52,15 @@ final class SimulatedDroplets {
                                 "XDG_DATA_HOME", System.getProperty("user.home") + "/.local/share");
         farm =
                 new ProcessBuilder(
+                                "env",
+                                "BELT_NO_BUILD=1",
                                 "nsenter",
                                 "--net=" + namespace.kernel().file(),
                                 clone + "/dev/simulator/run",
                                 "belt.farm.CloudFarm",
                                 "/dev/shm/farm",
                                 clone + "/cluster-runtime/daemon/target/bundle",
+                                dataHome + "/belt/bundle",
                                 data + "/belt/bundle")
                         .inheritIO()
                         .redirectInput(ProcessBuilder.Redirect.PIPE)
