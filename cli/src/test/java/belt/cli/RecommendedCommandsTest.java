@@ -159,7 +159,8 @@ class RecommendedCommandsTest {
         for (String name : TREE.names()) {
             for (Spec.Example example : TREE.find(name).orElseThrow().spec().examples()) {
                 if (example.line().matches("belt [^|$]*")) {
-                    var words = new ArrayList<>(ShellSplit.words(example.line()));
+                    String withoutRedirection = example.line().replaceFirst(" > \\S+$", "");
+                    var words = new ArrayList<>(ShellSplit.words(withoutRedirection));
                     words.set(0, "--explain");
                     run.belt(0, words.toArray(String[]::new));
                     assertThat(run.out).startsWith("command    belt ");
