@@ -7,12 +7,15 @@ import platform
 import re
 import tarfile
 import zipfile
+from xml.etree import ElementTree
 
-DIRECTORY = pathlib.Path(__file__).resolve().parents[3] / "cluster-runtime/daemon/target/bundle"
+ROOT = pathlib.Path(__file__).resolve().parents[3]
+DIRECTORY = ROOT / "cluster-runtime/daemon/target/bundle"
 
 
 def original() -> pathlib.Path:
-    return next(DIRECTORY.glob(f"beltd-*-{platform.machine()}.tar.gz"))
+    version = ElementTree.parse(ROOT / "pom.xml").findtext("{*}version")
+    return DIRECTORY / f"beltd-{version}-linux-{platform.machine()}.tar.gz"
 
 
 def create_release(version: str) -> None:

@@ -177,14 +177,15 @@ class DeadWorkerIT {
                 """
                 set -eu
                 mkdir -p broken data/belt/bundle
-                tar -C broken -xzf "$1"/beltd-*-"$(uname -m)".tar.gz
+                tar -C broken -xzf "$1"/beltd-"$2"-linux-"$(uname -m)".tar.gz
                 printf '#!/bin/sh\\ntouch /var/tmp/broken-beltd\\nexit 1\\n' >broken/bin/beltd
                 echo 9.9.9 >broken/VERSION
                 archive=data/belt/bundle/beltd-9.9.9-linux-$(uname -m).tar.gz
                 (cd broken && tar -c *) | gzip -1 >"$archive"
                 sha256sum "$archive" >"$archive.sha256"
                 """;
-        operator.run(List.of("sh", "-c", build, "sh", Builds.BUNDLES.toString())).succeeds();
+        operator.run(List.of("sh", "-c", build, "sh", Builds.BUNDLES.toString(), Builds.VERSION))
+                .succeeds();
         String versions = "version --nodes -o template={{node}}={{beltd}}";
         String before = belt(PARTLY_FAILED, versions).out();
         Operator.Result result =

@@ -48,9 +48,10 @@ class MaintenanceIT extends SharedCluster {
             """
             mkdir -p share/belt/bundle
             next=share/belt/bundle/beltd-99.0.0-linux-$(uname -m).tar.gz
-            { cat "$CLONE"/cluster-runtime/daemon/target/bundle/beltd-*.tar.gz; gzip </dev/null; } >$next
+            { cat "$CLONE"/cluster-runtime/daemon/target/bundle/beltd-%s-*.tar.gz; gzip </dev/null; } >$next
             sha256sum $next >$next.sha256
-            """;
+            """
+                    .formatted(Builds.VERSION);
 
     private static final String ROTATE = "belt cluster rotate-keys -y";
     private static final String TASKS = "belt docker stack ps -q shop | sort";
