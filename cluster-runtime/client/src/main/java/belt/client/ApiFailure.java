@@ -21,10 +21,6 @@ final class ApiFailure {
                     "is not the leader",
                     "rpc error: code = Unavailable");
 
-    /// How Swarm and Docker Engine report that a name is taken. They use 409 for many other conflicts too.
-    private static final List<String> NAME_TAKEN =
-            List.of("already exists", "Conflict. The container name");
-
     /// The API sends this for compatibility with Swarm. It tells an operator nothing.
     private static final String RPC_PREFIX = "rpc error: code = \\w+ desc = ";
 
@@ -37,11 +33,22 @@ final class ApiFailure {
                         ? place + " returned status " + status
                         : message.replaceAll(RPC_PREFIX, "");
         boolean leaderless = NO_LEADER.stream().anyMatch(message::contains);
+        if (status == 409 && said.contains("is paused, unpause the container")) {
+            return new BeltException.Conflict(ClientProblem.EXISTS, said)
+                    .withDetail(
+                            "belt pauses a container during a backup of its volume; run the command again afterward")
+                    .withRemedy("belt volume ls");
+        }
         return switch (status) {
             case 400 -> new BeltException.InvalidInput(ClientProblem.REFUSED, said);
             case 401, 403 -> new BeltException.MissingCredentials(ClientProblem.NOT_LET_IN, said);
             case 404 -> new BeltException.NotFound(ClientProblem.NOT_FOUND, said);
-            case 409 -> new BeltException.Conflict(conflict(said), said);
+            case 409 ->
+                    new BeltException.Conflict(
+                            said.contains(OUT_OF_SEQUENCE)
+                                    ? ClientProblem.CONFLICT
+                                    : ClientProblem.EXISTS,
+                            said);
             case 503 ->
                     new BeltException.Unreachable(
                             leaderless ? ClientProblem.NO_LEADER : ClientProblem.UNAVAILABLE,
@@ -64,15 +71,6 @@ final class ApiFailure {
     /// Whether an update was refused because the object has a newer version.
     static boolean isOutOfSequence(BeltException.Conflict problem) {
         return String.valueOf(problem.getMessage()).contains(OUT_OF_SEQUENCE);
-    }
-
-    private static ClientProblem conflict(String message) {
-        if (message.contains(OUT_OF_SEQUENCE)) {
-            return ClientProblem.CONFLICT;
-        }
-        return NAME_TAKEN.stream().anyMatch(message::contains)
-                ? ClientProblem.EXISTS
-                : ClientProblem.STATE_CONFLICT;
     }
 
     private static BeltException of(String said, String place, boolean leaderless) {

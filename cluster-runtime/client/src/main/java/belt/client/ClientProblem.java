@@ -24,10 +24,7 @@ public enum ClientProblem implements ProblemCode {
     CONFLICT("api.changed-meanwhile", "Run the same command again to use the current state"),
     EXISTS(
             "api.exists-already",
-            "Choose a different name, or update or remove the existing object"),
-    STATE_CONFLICT(
-            "api.state-conflict",
-            "Resolve the conflict shown in the error, or wait if it is temporary, then run the command again"),
+            "Resolve the conflict shown in the error; if a name is taken, choose a different one"),
     UNAVAILABLE(
             "api.no-manager",
             "Select a manager with --host, or add the node to the cluster with belt swarm join MANAGER NODE"),
