@@ -121,11 +121,16 @@ final class ServiceUpdate implements Command {
                         login);
     }
 
-    /// A rollback would ignore the options that change the spec.
+    /// A rollback would ignore the options that change the spec. Those that only control its pace must not stop an existing script.
     private void rejectChanges(Call call) {
         List<Opt<?>> allowed = List.of(rollback, detach, force, registryAuth);
         for (Opt<?> option : call.spec().options()) {
-            if (call.given(option) && !allowed.contains(option)) {
+            if (!call.given(option) || allowed.contains(option)) {
+                continue;
+            }
+            if (option.longName().matches("--(update|rollback)-.+")) {
+                call.out().warn(option.longName() + " has no effect with --rollback");
+            } else {
                 throw new BeltException.InvalidInput(
                                 RequestProblem.BAD_VALUE,
                                 option.longName() + " cannot be combined with --rollback")
