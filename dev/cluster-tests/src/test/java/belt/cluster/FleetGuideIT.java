@@ -123,14 +123,14 @@ class FleetGuideIT {
 
         Running writer =
                 sh.begin(
-                        "n=0; until [ -e upgraded ]; do echo x | belt config create c$((++n)) - >&2; sleep 10; done; echo $n");
+                        "n=0; until [ -e upgraded ]; do n=$((n + 1)); echo x | belt config create c$n - >&2; sleep 10; done; echo $n");
         try {
             page.follow(sh, "Upgrade the managers");
         } finally {
             sh.operator().file("upgraded", "");
         }
         int writes = Integer.parseInt(writer.end().succeeds().out().strip());
-        assertThat(sh.ok("belt config ls -q").lines()).hasSizeGreaterThan(1).hasSize(writes);
+        assertThat(sh.ok("belt config ls -o name").lines()).hasSizeGreaterThan(1).hasSize(writes);
         assertThat(upgradedNodes()).hasSize(3).allMatch(line -> line.startsWith("manager"));
 
         page.follow(sh, "Upgrade the workers in waves");
