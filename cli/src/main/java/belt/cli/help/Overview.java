@@ -31,8 +31,6 @@ public record Overview(Tree tree, Io io) {
               stack       Deploy Compose files as Swarm stacks
               service     Create, scale, update and roll back services
               secret      Manage passwords and keys for services
-              config      Manage configuration files for services
-              network     Manage overlay networks
               volume      Move, back up and restore volumes
               exec        Run a command in a container or on machines
               docker      Run the Docker CLI against the cluster
@@ -52,7 +50,6 @@ public record Overview(Tree tree, Io io) {
               why         Explain why tasks are not running
               logs        Show service and node logs
               doctor      Diagnose node and network problems
-              events      Stream cluster events in real time
 
             maintain the cluster
               upgrade     Upgrade managers and workers while services keep running
