@@ -29,7 +29,16 @@ public final class RollbackChecks {
             ServiceSpec restored,
             BiConsumer<String, Risk> risks) {
         ClaimPlan.checkRollback(manager, restored);
-        Optional<String> missing = findMissingImage(manager, Stream.of(restored));
+        Optional<String> missing;
+        try {
+            missing = findMissingImage(manager, Stream.of(restored));
+        } catch (BeltException.Unreachable e) {
+            if (e.code() != ClientProblem.UNAVAILABLE) {
+                throw e;
+            }
+            // A manager without an engine cannot list images, but it can roll back a service.
+            missing = Optional.empty();
+        }
         if (missing.isPresent()) {
             throw new BeltException.Refused(
                             StackProblem.CANNOT_RESTORE,
@@ -66,15 +75,7 @@ public final class RollbackChecks {
         if (images.isEmpty()) {
             return Optional.empty();
         }
-        List<ClusterImageSummary> stored;
-        try {
-            stored = manager.images().list();
-        } catch (BeltException.Unreachable e) {
-            if (e.code() != ClientProblem.UNAVAILABLE) {
-                throw e;
-            }
-            return Optional.empty(); // a manager without an engine cannot list images
-        }
+        List<ClusterImageSummary> stored = manager.images().list();
         return images.stream()
                 .filter(image ->
                         stored.stream().noneMatch(each -> image.endsWith("@" + each.digest())))
