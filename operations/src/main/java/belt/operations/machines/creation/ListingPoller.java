@@ -294,15 +294,16 @@ final class ListingPoller {
 
     /// If its replacement cannot be bought, the inventory would show such a machine as starting forever.
     private void forgetUnstarted(List<Item> gone) {
-        Set<String> ids =
+        Map<String, String> ids =
                 gone.stream()
                         .filter(ListingPoller::isStarting)
-                        .map(Item::id)
-                        .collect(Collectors.toSet());
+                        .collect(Collectors.toMap(Item::name, Item::id));
         if (!ids.isEmpty()) {
             Ledger ledger = context.ledger();
             ledger.remove(
-                    ledger.machines().stream().filter(each -> ids.contains(each.id())).toList());
+                    ledger.machines().stream()
+                            .filter(each -> each.id().equals(ids.get(each.name())))
+                            .toList());
         }
     }
 }

@@ -94,6 +94,16 @@ class CreationRunTest {
         cloud = new FakeCloud(clock, FakeCloud.Limits.usual().withMachines(2));
         run(creation(2)).run(false);
         assertThat(cluster.inventory().machines()).hasSize(2);
+        Machine doomed = cluster.inventory().require("n2");
+        cluster.inventory()
+                .put(
+                        List.of(
+                                Machine.named(
+                                                "same-id",
+                                                doomed.id(),
+                                                "another-cloud",
+                                                doomed.cluster())
+                                        .build()));
         cloud.vanish("n2");
         cloud.create("other", List.of("uses-the-quota"), "small", "north", Map.of());
         clock.advance(Duration.ofMinutes(5));
@@ -101,7 +111,9 @@ class CreationRunTest {
         assertThat(problems(run(reread()).run()))
                 .extracting(BeltException::code)
                 .containsExactly(ProviderProblem.QUOTA);
-        assertThat(cluster.inventory().machines()).extracting(Machine::name).containsExactly("n1");
+        assertThat(cluster.inventory().machines())
+                .extracting(Machine::name)
+                .containsExactly("n1", "same-id");
     }
 
     @Test
