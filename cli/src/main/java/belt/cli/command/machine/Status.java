@@ -49,15 +49,16 @@ final class Status implements Command {
 
     @Override
     public int run(Call call) throws InterruptedException {
+        if (call.find(wait).isEmpty()
+                && !call.out().structured()
+                && ComposeFiles.isInProject(call.io().directory())) {
+            call.out()
+                    .say(
+                            "belt status counts machines; to see this project's containers, run belt compose ps");
+        }
         ClusterContext clusterContext = ClusterContext.of(call.invocation(), call.cluster());
         if (call.find(wait).isEmpty()) {
             show(call, new WorkspaceWiring(clusterContext).listing().refreshed(false));
-            if (!call.out().structured() && ComposeFiles.isInProject(call.io().directory())) {
-                call.io().out().flush();
-                call.out()
-                        .say(
-                                "belt status counts machines; to see this project's containers, run belt compose ps");
-            }
             return Exit.DONE;
         }
         String text = call.find(wait).orElseThrow();
