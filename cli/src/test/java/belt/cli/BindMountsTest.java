@@ -218,6 +218,9 @@ class BindMountsTest {
                                     .projectMounts())
                     .flatExtracting(ProjectMount::dataPaths)
                     .containsExactly("content/orders.json");
+
+            world.run().belt(0, "service", "rollback", "shop_web");
+            assertThat(world.run().err).contains("./app/orders.json was not updated");
         }
     }
 

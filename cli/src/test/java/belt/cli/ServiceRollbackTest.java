@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Rollbacks of one service of a Compose project, in a cluster in this process.
 @Tag("full")
@@ -88,6 +89,29 @@ class ServiceRollbackTest {
         assertThat(web().spec()).isEqualTo(second);
         belt(0, "compose rollback -y -d");
         assertThat(web().spec().container()).isEqualTo(first.container());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"restart", "stop", "stop,start"})
+    void refersToTheReleaseAfterARestartOrStop(String commands) throws IOException {
+        deploy(1, "");
+        deploy(2, "");
+        for (String command : commands.split(",")) {
+            belt(0, "compose " + command + " web");
+        }
+
+        belt(10, ROLLBACK);
+        assertThat(run.err).contains("same as its current one", "belt compose rollback -p shop");
+        belt(0, "service update --rollback -d shop_web");
+        assertThat(run.err).contains("same as its current one");
+    }
+
+    @Test
+    void suggestsTheFullNameOfAComposeService() throws IOException {
+        deploy(1, "");
+
+        belt(Exit.NOT_FOUND, "service rollback web");
+        assertThat(run.err).contains("did you mean shop_web?");
     }
 
     @Test

@@ -11,6 +11,7 @@ import belt.client.ServiceSummary;
 import belt.model.ServiceSpec;
 import belt.operations.access.api.SpecDiff;
 import belt.operations.applications.ApplicationsWiring;
+import belt.operations.applications.bind.BindConflicts;
 import belt.operations.applications.relocation.Forecast;
 import belt.operations.applications.service.TaskLimit;
 import belt.operations.applications.stack.HostAccessPlan;
@@ -64,6 +65,10 @@ record ServiceChange(Call call, ClusterClient client, ServiceSummary seen, Servi
                     call.io().out().flush();
                     if (!detach) {
                         new ConvergenceDisplay(call, call.apis()).await(List.of(seen.id()));
+                        if (!spec.container().projectMounts().isEmpty()) {
+                            BindConflicts.report(
+                                    call.apis().recentManager(), List.of(seen.name()), call.out());
+                        }
                     }
                 });
     }

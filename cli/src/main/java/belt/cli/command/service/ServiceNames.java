@@ -4,6 +4,7 @@ import belt.client.ClusterClient;
 import belt.client.ServiceSummary;
 import belt.core.BeltException;
 import belt.core.Nearest;
+import java.util.List;
 
 /// The service that a command names.
 public final class ServiceNames {
@@ -20,9 +21,13 @@ public final class ServiceNames {
 
     /// The problem that there is no such service, with the names of the nearest.
     static BeltException hinted(BeltException.NotFound problem, ClusterClient client, String name) {
+        List<String> names = client.services().list().stream().map(ServiceSummary::name).toList();
+        List<String> inProjects =
+                names.stream().filter(each -> each.endsWith("_" + name)).sorted().limit(3).toList();
         String hint =
-                Nearest.hint(
-                        name, client.services().list().stream().map(ServiceSummary::name).toList());
+                inProjects.isEmpty()
+                        ? Nearest.hint(name, names)
+                        : "did you mean " + String.join(" or ", inProjects) + "?";
         return (hint.isEmpty() ? problem : problem.withDetail(hint)).withRemedy("belt service ls");
     }
 }

@@ -15,6 +15,7 @@ import belt.model.ServiceSpec;
 import belt.model.UpdateStatus;
 import belt.operations.applications.service.ForeignWriters;
 import belt.operations.applications.stack.RollbackChecks;
+import belt.operations.applications.stack.StackProblem;
 import belt.operations.workspace.invocation.Risk;
 import belt.operations.workspace.plan.PlannedChange;
 import java.util.List;
@@ -42,12 +43,12 @@ final class ServiceRollback implements Command {
 
     @Override
     public int run(Call call) throws InterruptedException {
-        return rollBack(call, call.has(detach), call.risks()::acceptByName);
+        return rollBack(call, call.has(detach), true);
     }
 
-    /// @param projectRisks receives the risks for a service of a Compose project. Other services get only a notice, because Docker does not
-    ///     prompt.
-    static int rollBack(Call call, boolean detach, BiConsumer<String, Risk> projectRisks)
+    /// @param guardProjects whether a risky or empty rollback stops for a service of a Compose project. Other services get only a notice,
+    ///     because Docker does not stop.
+    static int rollBack(Call call, boolean detach, boolean guardProjects)
             throws InterruptedException {
         ClusterClient client = call.apis().manager().client();
         ServiceSummary seen = ServiceNames.require(client, call.argument(0));
@@ -55,14 +56,16 @@ final class ServiceRollback implements Command {
             return refuse(call, seen);
         }
         ServiceSpec restored = seen.previousSpec().orElseThrow().restoredOver(seen.spec());
+        boolean guarded = guardProjects && seen.spec().dialect() == Dialect.COMPOSE;
         BiConsumer<String, Risk> risks =
-                seen.spec().dialect() == Dialect.COMPOSE
-                        ? projectRisks
-                        : (text, _) -> call.out().warn(text);
+                guarded ? call.risks()::acceptByName : (text, _) -> call.out().warn(text);
         return new ServiceChange(call, client, seen, restored)
                 .run(
                         detach,
                         () -> {
+                            if (restored.equals(seen.spec())) {
+                                reportNoChange(call, seen, guarded);
+                            }
                             new ForeignWriters(client, call.out()).check(List.of(restored));
                             RollbackChecks.checkService(client, seen.spec(), restored, risks);
                             explainScope(call, seen);
@@ -81,6 +84,17 @@ final class ServiceRollback implements Command {
                                     "it was never updated, or its last update was rolled back automatically")
                             .withRemedy("belt service ps " + seen.name());
                 });
+    }
+
+    private static void reportNoChange(Call call, ServiceSummary seen, boolean refuse) {
+        String message = "the previous spec of " + seen.name() + " is the same as its current one";
+        if (refuse) {
+            throw new BeltException.Refused(StackProblem.CANNOT_RESTORE, message)
+                    .withDetail(
+                            "restarting, stopping or starting a service replaces its previous spec")
+                    .withRemedy("belt compose rollback -p " + seen.labels().get(StackLabel.NAME));
+        }
+        call.out().warn(message);
     }
 
     private static void explainScope(Call call, ServiceSummary seen) {

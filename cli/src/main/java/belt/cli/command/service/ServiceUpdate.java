@@ -90,8 +90,7 @@ final class ServiceUpdate implements Command {
         if (call.has(rollback)) {
             rejectChanges(call);
             // Existing scripts use this flag without --accept-risk.
-            return ServiceRollback.rollBack(
-                    call, call.has(detach), (text, _) -> call.out().warn(text));
+            return ServiceRollback.rollBack(call, call.has(detach), false);
         }
         ClusterClient client = call.apis().manager().client();
         ServiceSummary seen = ServiceNames.require(client, call.argument(0));
