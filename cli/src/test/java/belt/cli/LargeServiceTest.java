@@ -122,14 +122,17 @@ class LargeServiceTest {
         assertThat(slots).hasSize(TASKS).doesNotHaveDuplicates();
     }
 
+    private static ClusterClient client(ServedWorld world, CountingRelay relay) {
+        return ClusterClient.of(
+                Credentials.read(world.served().nodes().clientCertificates()),
+                "127.99.0.1",
+                relay.port(),
+                Duration.ofMinutes(1));
+    }
+
     private static void forecastsTransferLittle(ServedWorld world) throws IOException {
         try (var relay = new CountingRelay("127.99.0.1", world.served().port());
-                var client =
-                        ClusterClient.of(
-                                Credentials.read(world.served().nodes().clientCertificates()),
-                                "127.99.0.1",
-                                relay.port(),
-                                Duration.ofMinutes(1))) {
+                var client = client(world, relay)) {
             long whole = relay.bytesDuring(() -> client.tasks().forEach(Map.of(), _ -> {}));
             long autoscaler =
                     relay.bytesDuring(() -> {
@@ -161,7 +164,8 @@ class LargeServiceTest {
     @Tag("full")
     void aLargeJobIsCountedExactlyFromLittleData(@TempDir Path folder) throws IOException {
         try (ServedWorld world = ServedWorld.in(folder, 1);
-                var relay = new CountingRelay("127.99.0.1", world.served().port())) {
+                var relay = new CountingRelay("127.99.0.1", world.served().port());
+                var client = client(world, relay)) {
             BeltRun run = world.run();
             world.served().nodes().tasks().exit(task -> task.spec().job(), 0);
             run.belt(
@@ -176,8 +180,9 @@ class LargeServiceTest {
             assertThat(run.out).hasLineCount(TASKS);
             assertThat(relay.bytesDuring(() -> run.belt(0, "why", "batch"))).isLessThan(whole / 5);
             assertThat(run.out).contains("5300 complete");
+            long uncompressed = relay.bytesDuring(() -> client.tasks().forEach(Map.of(), _ -> {}));
             assertThat(relay.bytesDuring(() -> run.belt(0, "node", "drain", "--plan", "node1")))
-                    .isLessThan(whole / 25);
+                    .isLessThan(uncompressed / 25);
         }
     }
 }
