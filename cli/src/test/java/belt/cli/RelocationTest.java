@@ -224,10 +224,23 @@ class RelocationTest {
     }
 
     @Test
-    void aBatchFindsRoomOnTheOneBefore(SharedCluster shared) throws Throwable {
+    void aBatchThatWouldStopAllReplicasIsSplit(SharedCluster shared) throws Throwable {
         with(
                 shared,
                 "deploy: {replicas: 3, placement: {max_replicas_per_node: 3, " + ON_WORKERS + "}}",
+                (cluster, _) ->
+                        assertThat(
+                                        cluster.belt(
+                                                        "node upgrade --reboot --batch 2 --canary 2 --plan")
+                                                .err)
+                                .doesNotContain("refused"));
+    }
+
+    @Test
+    void aBatchFindsRoomOnTheOneBefore(SharedCluster shared) throws Throwable {
+        with(
+                shared,
+                "deploy: {placement: {" + ON_WORKERS + "}}",
                 (cluster, _) -> {
                     assertThat(cluster.belt("node upgrade --reboot --plan").err)
                             .doesNotContain("refused");
