@@ -24,7 +24,12 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("full")
 class SavedPlanTest {
     private static final List<String> WITHOUT_CHANGES =
-            List.of("cluster autoscale", "cluster resume", "image rm shop:9", "ls --refresh");
+            List.of(
+                    "cluster autoscale",
+                    "cluster resume",
+                    "compose start -p old",
+                    "image rm shop:9",
+                    "ls --refresh");
 
     @TempDir private Path folder;
     private PlanWorld world;
