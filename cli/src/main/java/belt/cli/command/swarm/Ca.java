@@ -42,7 +42,7 @@ final class Ca implements Command {
                         "belt swarm ca --rotate --ca-cert ca.pem --ca-key ca-key.pem",
                         "switch to your own CA")
                 .note(
-                        "Rotation does not affect tasks or connections, but it replaces the join tokens. A node"
+                        "Rotation does not affect tasks or connections, but it replaces the join tokens. A manager"
                                 + " that is down blocks the rotation until it recovers or you run belt node rm NODE. The"
                                 + " Docker API uses separate certificates, which you manage with belt cert.");
     }
