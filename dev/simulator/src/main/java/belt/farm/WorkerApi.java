@@ -30,7 +30,10 @@ record WorkerApi(ClusterNode node, SimulatedRuntime runtime) implements HttpConn
             case "/_ping" ->
                     new Response(
                             200,
-                            "Swarm: " + (id().isEmpty() ? "inactive" : "active/worker") + "\r\n",
+                            "Swarm: %s\r\nBelt-Version: %s\r\n"
+                                    .formatted(
+                                            id().isEmpty() ? "inactive" : "active/worker",
+                                            runtime.version()),
                             "OK");
             case "/version" -> Response.ok(Map.of("Version", SimulatedRuntime.ENGINE_VERSION));
             case "/belt/v1/node" -> Response.ok(info());
