@@ -257,7 +257,7 @@ class QuestionsIT {
                 belt("create", "--driver", "fake", "--timeout", "2s", "512mb", "n[1:2]")) {
             terminal.await("waiting for SSH");
             terminal.type("y\ny");
-            terminal.await("as well? [y/N] ");
+            terminal.await("as well? (cluster default) [y/N] ");
             terminal.staysAsItIs(A_WHILE);
             terminal.type("\n");
             terminal.await("belt resume continues");
