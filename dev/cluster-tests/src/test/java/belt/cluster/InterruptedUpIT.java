@@ -166,6 +166,7 @@ class InterruptedUpIT {
         assertThat(names("ls", "-q")).containsExactlyInAnyOrder("m1", "extra1");
         assertThat(names("docker", "node", "ls", "--format", "{{.Hostname}}"))
                 .containsExactlyInAnyOrder("m1", "extra1");
+        operator.belt("rm", "-y", "--accept-risk", "data-loss", "extra1").succeeds();
     }
 
     private List<String> names(String... command) throws Exception {
