@@ -148,8 +148,7 @@ public record StateReader(
         var machines = new ArrayList<>(look.machines());
         machines.removeIf(each ->
                 starting.contains(each.batch() + "/" + each.name())
-                        && (each.state() == MachineState.FAILED
-                                || look.vanished().contains(each.id()))
+                        && (each.state() == MachineState.FAILED || look.vanished().contains(each))
                         && !MachineListing.isInstant(each.provider())
                         && !Files.exists(cluster.serverCertificate(each.name())));
         return machines;

@@ -26,12 +26,12 @@ import belt.operations.up.autoscale.StatusBoard;
 import belt.operations.up.clusterfile.ClusterFile;
 import belt.operations.workspace.WorkspaceWiring;
 import belt.operations.workspace.cluster.ClusterContext;
+import belt.operations.workspace.cluster.VanishedMachines;
 import belt.operations.workspace.invocation.Invocation;
 import belt.operations.workspace.state.ClusterConfig;
 import belt.operations.workspace.state.Inventory;
 import java.time.InstantSource;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.Supplier;
 
 /// Builds the classes of the `up` subject for a command.
@@ -353,7 +353,7 @@ public final class UpWiring {
                 machines.operatorAddress());
     }
 
-    private GroupChanges groupChanges(Set<String> vanished) {
+    private GroupChanges groupChanges(VanishedMachines vanished) {
         var members = new GroupMembers(context.cluster(), access.apis(), membership.nodeChanges());
         return new GroupChanges(
                 context.cluster(),

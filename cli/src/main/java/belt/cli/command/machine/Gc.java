@@ -110,7 +110,7 @@ final class Gc implements Command {
         Set<String> underWay = new HashSet<>();
         Set<String> clusters = new HashSet<>();
         known(call, known, underWay, clusters);
-        Map<String, Instant> expired = expired(clusterContext, now);
+        Map<String, Instant> expired = expired(clusterContext, name, now);
         var found = new ArrayList<Machine>();
         ProviderType type;
         try (MachineProvider provider = clusterContext.providers().open(name)) {
@@ -151,10 +151,14 @@ final class Gc implements Command {
     }
 
     /// Machines of the cluster in use that failed and whose retention time is over: id → its end.
-    private static Map<String, Instant> expired(ClusterContext clusterContext, Instant now) {
+    private static Map<String, Instant> expired(
+            ClusterContext clusterContext, String provider, Instant now) {
         var expired = new HashMap<String, Instant>();
         var progress = Progress.NONE;
         for (Creation creation : new MachinesWiring(clusterContext).creations(progress).open()) {
+            if (!provider.equals(creation.beginning().get("provider"))) {
+                continue; // IDs are unique only within a provider.
+            }
             for (Item item : creation.items()) {
                 Instant until = item.keptUntil();
                 if (until != null && until.isBefore(now)) {

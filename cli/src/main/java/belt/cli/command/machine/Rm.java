@@ -76,8 +76,7 @@ final class Rm implements Command {
                                 try (Progress progress = call.progress("rm")) {
                                     progress.expect(chosen.size());
                                     chosen.stream()
-                                            .filter(machine ->
-                                                    look.vanished().contains(machine.id()))
+                                            .filter(machine -> look.vanished().contains(machine))
                                             .forEach(machine -> progress.note(vanished(machine)));
 
                                     List<Outcome<Machine>> outcomes =
@@ -167,7 +166,7 @@ final class Rm implements Command {
         confirm(call, call.cluster().name(), chosen, whole);
         List<String> existing =
                 chosen.stream()
-                        .filter(machine -> !look.vanished().contains(machine.id()))
+                        .filter(machine -> !look.vanished().contains(machine))
                         .map(Machine::name)
                         .toList();
         Optional<String> loss =
@@ -207,7 +206,7 @@ final class Rm implements Command {
     private static PlannedChange planned(Machine machine, MachineListing.Look look) {
         Phrase gone =
                 Phrase.of("machine.vanished", "  has vanished already")
-                        .when(look.vanished().contains(machine.id()));
+                        .when(look.vanished().contains(machine));
         return PlannedChange.remove(
                 "machine",
                 machine.name(),

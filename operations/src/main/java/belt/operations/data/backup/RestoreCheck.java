@@ -62,7 +62,7 @@ public record RestoreCheck(
                 look.machines().stream()
                         .filter(each ->
                                 !StoppedMachines.isRecorded(each)
-                                        && !look.vanished().contains(each.id()))
+                                        && !look.vanished().contains(each))
                         .map(Machine::name)
                         .toList();
         List<String> silent = managerSearch.all().suspected(running);

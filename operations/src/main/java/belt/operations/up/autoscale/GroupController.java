@@ -10,6 +10,7 @@ import belt.operations.access.api.Apis;
 import belt.operations.access.mirror.FolderRefresh;
 import belt.operations.up.clusterfile.Group;
 import belt.operations.up.clusterfile.GroupRules;
+import belt.operations.workspace.cluster.VanishedMachines;
 import belt.operations.workspace.invocation.Reporter;
 import belt.operations.workspace.plan.Exclusive;
 import java.nio.file.Files;
@@ -18,7 +19,6 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
 
 /// Keeps the groups of a cluster whole and between their bounds: it looks, takes one step, and looks again. It holds the cluster's lock only
@@ -34,7 +34,7 @@ public final class GroupController {
     private final Apis apis;
     private final Reporter out;
     private final StopRequest stop;
-    private final Function<Set<String>, GroupChanges> changeFactory;
+    private final Function<VanishedMachines, GroupChanges> changeFactory;
 
     private final StatusBoard board;
     private final GroupSurvey survey;
@@ -43,14 +43,14 @@ public final class GroupController {
     /// Whether the journal is known to have no open creation.
     private boolean resumed;
 
-    /// @param changeFactory given the ids of machines that their providers no longer have
+    /// @param changeFactory given the machines that their providers no longer have
     public GroupController(
             Path folder,
             FolderRefresh refresh,
             Apis apis,
             Reporter out,
             StopRequest stop,
-            Function<Set<String>, GroupChanges> changeFactory,
+            Function<VanishedMachines, GroupChanges> changeFactory,
             StatusBoard board,
             GroupSurvey survey) {
         this.folder = folder;

@@ -11,6 +11,7 @@ import belt.operations.applications.relocation.Room;
 import belt.operations.machines.machine.MachineRemover;
 import belt.operations.membership.member.Evacuation;
 import belt.operations.workspace.cluster.OutcomeSummary;
+import belt.operations.workspace.cluster.VanishedMachines;
 import belt.provider.Machine;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,13 +22,13 @@ import java.util.stream.Gatherers;
 
 /// Removes workers of a group, unless they hold data. An interrupted removal stays marked on its nodes.
 ///
-/// @param vanished the ids of the machines that their providers no longer have
+/// @param vanished the machines that their providers no longer have
 public record GroupRemoval(
         Apis apis,
         GroupMembers members,
         Evacuation evacuation,
         MachineRemover remover,
-        Set<String> vanished) {
+        VanishedMachines vanished) {
 
     /// At once: a request names them all.
     private static final int MAX_DRAINED = 50;
@@ -59,7 +60,7 @@ public record GroupRemoval(
         Set<String> withNode = mapping.byName().keySet();
         members.machines(names).stream()
                 .filter(machine ->
-                        !withNode.contains(machine.name()) && !vanished.contains(machine.id()))
+                        !withNode.contains(machine.name()) && !vanished.contains(machine))
                 .forEach(machine -> going.remove(machine.name()));
         var late = new ArrayList<BeltException>();
         try {
@@ -135,7 +136,7 @@ public record GroupRemoval(
         MachineNodes mapping = apis.machineNodes(nodes);
         Map<String, Machine> existing =
                 members.machines(nodes.stream().map(mapping::nameOf).toList()).stream()
-                        .filter(machine -> !vanished.contains(machine.id()))
+                        .filter(machine -> !vanished.contains(machine))
                         .collect(Collectors.toMap(Machine::name, machine -> machine));
         room.read(nodes);
         var guard = new DataGuard(apis.manager().client(), room);

@@ -16,6 +16,7 @@ import belt.operations.up.clusterfile.Group;
 import belt.operations.up.clusterfile.GroupRules;
 import belt.operations.workspace.cluster.MachineLabels;
 import belt.operations.workspace.cluster.MachineListing;
+import belt.operations.workspace.cluster.VanishedMachines;
 import belt.operations.workspace.state.ClusterState;
 import belt.provider.Machine;
 import belt.provider.MachineState;
@@ -64,7 +65,8 @@ public final class GroupSurvey {
 
     private Instant spareSought = Instant.EPOCH;
 
-    private MachineListing.Look machines = new MachineListing.Look(List.of(), Set.of(), List.of());
+    private MachineListing.Look machines =
+            new MachineListing.Look(List.of(), VanishedMachines.NONE, List.of());
     private Instant listed = Instant.EPOCH;
     private Set<String> listedFor = Set.of();
     private final Set<GroupStatus.Unplaceable> futile = new HashSet<>();
@@ -92,8 +94,8 @@ public final class GroupSurvey {
         return keptDead;
     }
 
-    /// The ids of the machines that their providers did not have in the last look.
-    Set<String> vanished() {
+    /// The machines that their providers did not have in the last look.
+    VanishedMachines vanished() {
         return machines.vanished();
     }
 
@@ -221,7 +223,7 @@ public final class GroupSurvey {
                         group,
                         member,
                         machine,
-                        machine != null && machines.vanished().contains(machine.id())));
+                        machine != null && machines.vanished().contains(machine)));
     }
 
     /// Also notes why the others stay.
@@ -382,7 +384,7 @@ public final class GroupSurvey {
         }
 
         Member member(String name, @Nullable NodeSummary node, @Nullable Machine machine) {
-            boolean gone = machine != null && machines.vanished().contains(machine.id());
+            boolean gone = machine != null && machines.vanished().contains(machine);
             if (node == null) {
                 Machine only = Objects.requireNonNull(machine);
                 boolean ours = gone || only.labels().containsKey(MachineLabels.AUTOSCALED);

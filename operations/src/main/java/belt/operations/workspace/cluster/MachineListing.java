@@ -10,8 +10,8 @@ import belt.provider.Capability;
 import belt.provider.Machine;
 import belt.provider.MachineProvider;
 import belt.provider.Selection;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -33,9 +33,10 @@ public final class MachineListing {
     /// The state of a cluster's machines at their providers.
     ///
     /// @param machines the inventory, updated from the listings
-    /// @param vanished ids of machines on record that their providers, which did answer, do not know any more
+    /// @param vanished machines on record that their providers, which did answer, do not know any more
     /// @param broken lines of the inventory that cannot be read
-    public record Look(List<Machine> machines, Set<String> vanished, List<Journal.Broken> broken) {}
+    public record Look(
+            List<Machine> machines, VanishedMachines vanished, List<Journal.Broken> broken) {}
 
     /// The inventory, with what the providers say now. A provider that cannot be reached (another user's machines, no
     /// network) leaves the record as it is.
@@ -75,7 +76,7 @@ public final class MachineListing {
         recorded.forEach(machine -> names.add(machine.provider()));
         names.add(providers.config().driver());
         names.removeIf(asked.negate());
-        var vanished = new LinkedHashSet<String>();
+        var vanished = new ArrayList<Machine>();
         boolean changed = false;
         for (String name : names) {
             try (MachineProvider provider = providers.open(name)) {
@@ -88,7 +89,7 @@ public final class MachineListing {
                         .filter(machine -> machine.provider().equals(name))
                         .filter(machine -> !ids.contains(machine.id()))
                         .filter(machine -> !machine.labels().containsKey(MachineLabels.IMPORTED))
-                        .forEach(machine -> vanished.add(machine.id()));
+                        .forEach(vanished::add);
                 for (Machine machine : seen) {
                     Machine known = byName.get(machine.name());
                     boolean surplus = // a second one of that name: not the one on record
@@ -113,7 +114,8 @@ public final class MachineListing {
             new MachineHostKeys(cluster).follow(recorded, byName.values());
             cluster.inventory().save(byName.values());
         }
-        return new Look(List.copyOf(byName.values()), vanished, reading.broken());
+        return new Look(
+                List.copyOf(byName.values()), new VanishedMachines(vanished), reading.broken());
     }
 
     /// Another clone on this host may have a cluster of the same name: its machines are not ours.
