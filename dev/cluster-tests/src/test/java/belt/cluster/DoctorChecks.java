@@ -197,7 +197,11 @@ abstract class DoctorChecks {
                 "belt ssh node3 -- tar -c -C /var/lib/belt certificates >node3.tar; belt scp node3.tar node4:/tmp/");
         sh.ssh("node4", STOP + "tar -xf /tmp/node3.tar -C /var/lib/belt" + START);
         sh.await("on node4 info -f '{{.Swarm.LocalNodeState}}'", "error");
-        assertThat(sh.run("belt doctor").out()).contains("node4: this machine is a clone");
+        assertThat(sh.ok("! belt doctor 2>&1"))
+                .contains(
+                        "node4: this machine is a clone",
+                        "has the identity of node node3",
+                        "[node-cloned]");
     }
 
     private void check(Fault fault) throws InterruptedException {

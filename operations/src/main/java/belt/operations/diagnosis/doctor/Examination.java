@@ -299,6 +299,9 @@ public final class Examination {
                                         node + " has no vote and gets no tasks until then"));
                     } else if (known.facts().nodeId().isEmpty()) {
                         say(node + " is not in a cluster: skipped");
+                        if (known.info().failed()) {
+                            say(node + ": " + known.info().error());
+                        }
                     } else if (known.info().failed() && !disks.isEmpty()) {
                         unexamined.addAll(disks);
                     } else if (known.info().failed() || !known.info().error().isEmpty()) {
