@@ -289,6 +289,37 @@ public record NodeDescription(
                 other);
     }
 
+    /// Completes the description from a beltd that has just started and is still waiting for its engine. Without the engine's earlier
+    /// version, labels and resources, the node would seem unfit for its own tasks.
+    public NodeDescription completedFrom(NodeDescription earlier) {
+        boolean awaitsEngine =
+                features.contains(IMAGES) && engine.version().isEmpty() && !engine.isDead();
+        if (!awaitsEngine || earlier.engine.version().isEmpty()) {
+            return this;
+        }
+        return new NodeDescription(
+                hostname,
+                platform,
+                new Resources(
+                        resources.nanoCpus(),
+                        resources.memoryBytes(),
+                        resources.pids(),
+                        earlier.resources.generic()),
+                earlier.engine,
+                tls,
+                beltVersion,
+                features,
+                routes,
+                dataPath,
+                tunnelKey,
+                site,
+                publicAddress,
+                mtu,
+                shuttingDown,
+                publicIpv6,
+                sshHostKey);
+    }
+
     /// Its site and its public address.
     public Location location() {
         return new Location(site, publicAddress);

@@ -173,12 +173,16 @@ final class NodeLiveness {
             actions.add(new Action.SetNodeDown(node.id(), false, ""));
             downSince.remove(node.id());
         }
-        var described = new Action.DescribeNode(node.id(), hello.description(), hello.address());
         var known =
                 describing.getOrDefault(
                         node.id(),
                         new Action.DescribeNode(
                                 node.id(), node.description(), node.status().address()));
+        var described =
+                new Action.DescribeNode(
+                        node.id(),
+                        hello.description().completedFrom(known.description()),
+                        hello.address());
         if (!described.equals(known)) {
             actions.add(described);
             describing.put(node.id(), described);

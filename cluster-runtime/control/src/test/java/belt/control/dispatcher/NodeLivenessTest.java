@@ -8,6 +8,8 @@ import belt.api.SessionMessage;
 import belt.control.Specs;
 import belt.control.SteppedCluster;
 import belt.model.Availability;
+import belt.model.Dialect;
+import belt.model.EngineDescription;
 import belt.model.ManagerPeer;
 import belt.model.Node;
 import belt.model.NodeDescription;
@@ -17,6 +19,7 @@ import belt.model.NodeState;
 import belt.model.Role;
 import belt.model.ServiceId;
 import belt.model.Task;
+import belt.model.TaskState;
 import belt.store.Action;
 import java.time.Duration;
 import java.util.List;
@@ -33,6 +36,10 @@ class NodeLivenessTest {
     private static final long GRACE =
             PERIOD.multipliedBy(DispatcherSettings.DEFAULT.graceBeats()).toNanos();
     private static final long CHECK = Duration.ofSeconds(1).toNanos();
+    private static final EngineDescription ENGINE =
+            new EngineDescription("28.0.0", Map.of("disk", "ssd"), List.of());
+    private static final EngineDescription NO_ENGINE =
+            new EngineDescription("", Map.of(), List.of());
 
     private final SteppedCluster cluster = new SteppedCluster();
     private final NodeLiveness liveness =
@@ -384,6 +391,54 @@ class NodeLivenessTest {
             liveness.check(now, PERIOD);
         }
         liveness.check(now, PERIOD);
+    }
+
+    @Test
+    void aContainerStaysOnANodeThatReturnsBeforeItsEngineResponds() {
+        greetWith(ENGINE, NodeDescription.IMAGES);
+        cluster.lead();
+        ServiceId web = cluster.create(Specs.replicated("web", 1).withDialect(Dialect.COMPOSE));
+        cluster.settle();
+        cluster.join(Specs.node("node2"));
+        Task first = cluster.running(web).getFirst();
+
+        greetWith(NO_ENGINE, NodeDescription.IMAGES);
+        cluster.end(first, TaskState.FAILED);
+        cluster.pass(Duration.ofSeconds(10));
+
+        assertThat(cluster.tasks(web)).extracting(Task::nodeId).containsExactly(id, id);
+    }
+
+    @Test
+    void aRestartOfBeltdKeepsTheLabelsOfTheEngine() {
+        greetWith(ENGINE, NodeDescription.IMAGES);
+        greetWith(NO_ENGINE, NodeDescription.IMAGES);
+
+        assertThat(cluster.node(id).description().engine()).isEqualTo(ENGINE);
+    }
+
+    @Test
+    void aDeadOrRemovedEngineReplacesTheKnownOne() {
+        greetWith(ENGINE, NodeDescription.IMAGES);
+        greetWith(NO_ENGINE.dead("connection refused"), NodeDescription.IMAGES);
+        assertThat(cluster.node(id).description().engine().isDead()).isTrue();
+
+        greetWith(ENGINE, NodeDescription.IMAGES);
+        greetWith(NO_ENGINE);
+        assertThat(cluster.node(id).description().engine()).isEqualTo(NO_ENGINE);
+    }
+
+    private void greetWith(EngineDescription engine, String... features) {
+        NodeDescription known = cluster.node(id).description();
+        greet(
+                new NodeDescription(
+                        known.hostname(),
+                        known.platform(),
+                        known.resources(),
+                        engine,
+                        known.tls(),
+                        known.beltVersion(),
+                        List.of(features)));
     }
 
     private void greet() {
