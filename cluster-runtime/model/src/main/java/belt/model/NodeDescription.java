@@ -2,6 +2,7 @@ package belt.model;
 
 import java.security.cert.X509Certificate;
 import java.util.Base64;
+import java.util.HashMap;
 import java.util.List;
 
 /// What a node reports about itself when it connects.
@@ -297,6 +298,8 @@ public record NodeDescription(
         if (!awaitsEngine || earlier.engine.version().isEmpty()) {
             return this;
         }
+        var labels = new HashMap<>(earlier.engine.labels());
+        labels.putAll(engine.labels()); // from the current configuration of beltd
         return new NodeDescription(
                 hostname,
                 platform,
@@ -305,7 +308,7 @@ public record NodeDescription(
                         resources.memoryBytes(),
                         resources.pids(),
                         earlier.resources.generic()),
-                earlier.engine,
+                new EngineDescription(earlier.engine.version(), labels, earlier.engine.plugins()),
                 tls,
                 beltVersion,
                 features,

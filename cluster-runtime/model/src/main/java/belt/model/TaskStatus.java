@@ -46,4 +46,9 @@ public record TaskStatus(
         return state == TaskState.COMPLETE
                 || (state == TaskState.FAILED && container != null && container.exitCode() > 0);
     }
+
+    /// Whether its container was stopped from outside, for example by a reboot.
+    public boolean interrupted() {
+        return state == TaskState.FAILED && container != null && container.exitCode() < 0;
+    }
 }

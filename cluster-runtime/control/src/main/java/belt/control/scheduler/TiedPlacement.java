@@ -136,7 +136,9 @@ final class TiedPlacement {
     /// A restart keeps its node, where its container is. An update keeps it only for a single replica.
     private boolean stays(View view, Task task, Task before, int node) {
         if (spec.schedule().isPresent()
-                || (need.failures.penalty(node, now) > 0 && !before.status().exited())) {
+                || (need.failures.penalty(node, now) > 0
+                        && !before.status().exited()
+                        && !before.status().interrupted())) {
             return false;
         }
         boolean portsCollide =

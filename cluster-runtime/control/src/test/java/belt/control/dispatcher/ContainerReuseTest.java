@@ -7,12 +7,14 @@ import belt.api.TaskMessage.AssignedTask;
 import belt.control.Specs;
 import belt.control.SteppedCluster;
 import belt.model.Availability;
+import belt.model.ContainerStatus;
 import belt.model.Dialect;
 import belt.model.NodeId;
 import belt.model.ServiceId;
 import belt.model.ServiceSpec;
 import belt.model.Task;
 import belt.model.TaskState;
+import belt.store.Action;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -126,7 +128,7 @@ class ContainerReuseTest {
     }
 
     @Test
-    void aCrashLoopStaysInItsContainer() {
+    void aCrashLoopStaysInItsContainerAlsoAcrossAReboot() {
         Task task = deploy(WEB);
         for (int crash = 0; crash < 8; crash++) {
             cluster.end(task, TaskState.FAILED);
@@ -134,6 +136,20 @@ class ContainerReuseTest {
             cluster.settle();
             task = cluster.running(task.serviceId()).getFirst();
         }
+
+        shutDown();
+        boot();
+        var interrupted =
+                new Action.TaskReport(
+                        task.number(),
+                        TaskState.FAILED,
+                        cluster.clock.instant(),
+                        "",
+                        "",
+                        new ContainerStatus(task.id().value(), 0, -1),
+                        List.of());
+        cluster.propose(new Action.ReportTasks(List.of(interrupted)));
+        assertThat(next(task).container()).isEqualTo(task.id().value());
     }
 
     private void shutDown() {

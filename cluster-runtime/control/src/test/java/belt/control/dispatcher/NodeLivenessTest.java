@@ -412,9 +412,11 @@ class NodeLivenessTest {
     @Test
     void aRestartOfBeltdKeepsTheLabelsOfTheEngine() {
         greetWith(ENGINE, NodeDescription.IMAGES);
-        greetWith(NO_ENGINE, NodeDescription.IMAGES);
+        greetWith(
+                new EngineDescription("", Map.of("rack", "7"), List.of()), NodeDescription.IMAGES);
 
-        assertThat(cluster.node(id).description().engine()).isEqualTo(ENGINE);
+        assertThat(cluster.node(id).description().engine().labels())
+                .isEqualTo(Map.of("disk", "ssd", "rack", "7"));
     }
 
     @Test
