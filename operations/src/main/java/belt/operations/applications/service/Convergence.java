@@ -19,6 +19,7 @@ import belt.operations.Progress;
 import belt.operations.access.api.Apis;
 import belt.operations.access.api.Polling;
 import belt.operations.machines.machine.StoredGroups;
+import belt.operations.workspace.cluster.HelloSource;
 import belt.operations.workspace.invocation.Reporter;
 import java.time.Duration;
 import java.time.Instant;
@@ -372,15 +373,23 @@ public final class Convergence {
         private void endIfFailing(
                 ServicePoll poll, ServiceTasks tasks, ServiceVerdict verdict, Progress progress) {
             watch.findLasting(tasks, verdict, clock.instant())
-                    .filter(finding ->
-                            finding.failures() != null
-                                    || !(ServiceTasks.awaitsNodes(poll.nodes())
-                                            || machinesMayCome(poll.client())))
+                    .filter(finding -> !awaitsMachines(poll, tasks.service(), finding))
                     .ifPresent(finding -> {
                         progress.failed(name, finding.text("it"));
                         throw Stalled.problem(
                                 poll.client(), name, finding, watch.attempts(finding));
                     });
+        }
+
+        private boolean awaitsMachines(
+                ServicePoll poll, ServiceSummary service, ServiceVerdict.Finding finding) {
+            if (finding.failures() == null) {
+                return ServiceTasks.awaitsNodes(poll.nodes()) || machinesMayCome(poll.client());
+            }
+            // The autoscaler uploads the built-in image only after a machine has joined.
+            return finding.cause() == ServiceCause.REJECTED
+                    && HelloSource.makes(service.image())
+                    && machinesMayCome(poll.client());
         }
 
         private boolean machinesMayCome(ClusterClient client) {
