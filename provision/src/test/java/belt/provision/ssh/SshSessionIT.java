@@ -75,12 +75,21 @@ class SshSessionIT {
 
     @Test
     void losesNoCommandThatEndsWhileItIsStarted() throws Exception {
-        var held = new HeldThreads(() -> session.run(RemoteCommand.of("true")));
+        // The command waits for this pipe, because JSch creates no thread if it has already ended.
+        String pipe =
+                session.run(RemoteCommand.of("p=$(mktemp -u) && mkfifo $p && echo $p"))
+                        .stdout()
+                        .strip();
+        var held =
+                new HeldThreads(() -> {
+                    session.run(RemoteCommand.of("echo out >" + pipe));
+                    return session.run(RemoteCommand.of("rm " + pipe));
+                });
         session.jsch().setThreadFactory(held);
 
         ExecResult result =
                 session.run(
-                        RemoteCommand.of("echo out; exit 3")
+                        RemoteCommand.of("cat " + pipe + "; exit 3")
                                 .reading(InputStream.nullInputStream()));
 
         assertThat(held.first).isFalse();
