@@ -16,6 +16,7 @@ import belt.model.ServiceId;
 import belt.model.UpdateStatus;
 import belt.model.health.ServiceCause;
 import belt.model.health.ServiceVerdict;
+import belt.model.state.GroupPolicy;
 import belt.operations.diagnosis.dashboard.BoardFeed;
 import belt.store.Action;
 import java.io.IOException;
@@ -139,6 +140,37 @@ class ServiceVerdictTest {
         write("restart_policy: {delay: 50ms}, update_config: {monitor: 200ms}");
         run.belt(0, "stack", "deploy", "--resolve-image", "never", "late");
         awaitCause("late_app", ServiceCause.RESTARTED);
+    }
+
+    @Test
+    void aMissingHelloImageIsAwaitedOnlyIfAnAutoscalerCanUploadIt() throws IOException {
+        write("restart_policy: {delay: 50ms}, update_config: {monitor: 200ms}");
+        cluster.tasks()
+                .fail(FakeTasks.Step.PREPARE, FakeTask.ofService("fixed_app"), "no such image");
+        run.belt(1, "stack", "deploy", "--resolve-image", "never", "fixed");
+
+        GroupPolicy defaults = GroupPolicy.NONE;
+        var policy =
+                new GroupPolicy(
+                        List.of(),
+                        GroupPolicy.Controller.SERVICE,
+                        defaults.budget(),
+                        defaults.replacements(),
+                        defaults.down(),
+                        defaults.idle());
+        cluster.api().resources().put(GroupPolicy.KIND, GroupPolicy.NAME, policy);
+        try {
+            var attempts = new AtomicLong();
+            cluster.tasks()
+                    .fail(
+                            FakeTasks.Step.PREPARE,
+                            FakeTask.ofService("scaled_app")
+                                    .and(_ -> attempts.incrementAndGet() <= 20),
+                            "no such image");
+            run.belt(0, "stack", "deploy", "--resolve-image", "never", "scaled");
+        } finally {
+            cluster.api().resources().remove(GroupPolicy.KIND, GroupPolicy.NAME);
+        }
     }
 
     @Test
