@@ -8,6 +8,7 @@ import belt.cli.command.LockedRun;
 import belt.cli.command.Opt;
 import belt.cli.command.Spec;
 import belt.cli.output.Result;
+import belt.core.BeltException;
 import belt.core.Outcome;
 import belt.core.Words;
 import belt.operations.Progress;
@@ -22,6 +23,7 @@ import belt.operations.workspace.invocation.Risk;
 import belt.operations.workspace.state.ClusterState;
 import belt.operations.workspace.state.NodeFacts;
 import belt.operations.workspace.state.Selector;
+import belt.operations.workspace.state.StateProblem;
 import belt.operations.workspace.state.Workspace;
 import belt.provider.Machine;
 import belt.provider.MachineProvider;
@@ -71,7 +73,7 @@ final class Gc implements Command {
         ClusterContext clusterContext = ClusterContext.of(call.invocation(), call.cluster());
         String name =
                 Providers.recorded(call.find(driver).orElse(clusterContext.config().driver()));
-        List<Orphan> orphans = orphans(call, clusterContext, name);
+        List<Orphan> orphans = orphans(call, clusterContext, name, call.arguments());
         if (!call.access().writes() || orphans.isEmpty()) {
             call.out().list(Orphan.view(), orphans);
             call.out().pending(orphans.stream().map(Orphan::planned).toList());
@@ -103,7 +105,8 @@ final class Gc implements Command {
         return Exit.DONE;
     }
 
-    private List<Orphan> orphans(Call call, ClusterContext clusterContext, String name)
+    private List<Orphan> orphans(
+            Call call, ClusterContext clusterContext, String name, List<String> selectors)
             throws InterruptedException {
         Instant now = call.io().clock().instant();
         Set<String> known = new HashSet<>();
@@ -131,9 +134,9 @@ final class Gc implements Command {
             }
         }
         List<Machine> chosen =
-                call.arguments().isEmpty() || found.isEmpty()
+                selectors.isEmpty() || found.isEmpty()
                         ? found
-                        : Selector.of(call.arguments(), call.get(Globals.MAX_NAMES))
+                        : Selector.of(selectors, call.get(Globals.MAX_NAMES))
                                 .select(found, NodeFacts.NONE);
         return chosen.stream()
                 .map(machine -> {
@@ -186,8 +189,26 @@ final class Gc implements Command {
         }
     }
 
-    private static void remove(
-            Call call, ClusterContext clusterContext, String name, List<Orphan> orphans)
+    /// Another command can adopt or resume a machine while the prompt waits for an answer.
+    private void requireUnchanged(
+            Call call, ClusterContext clusterContext, String name, List<Orphan> confirmed)
+            throws InterruptedException {
+        var reasons = new HashMap<String, String>();
+        orphans(call, clusterContext, name, List.of())
+                .forEach(orphan -> reasons.put(orphan.machine().id(), orphan.why()));
+        for (Orphan orphan : confirmed) {
+            if (!orphan.why().equals(reasons.get(orphan.machine().id()))) {
+                throw new BeltException.Conflict(
+                                StateProblem.OUTDATED,
+                                "machine "
+                                        + orphan.machine().name()
+                                        + " changed after it was listed, so nothing was removed")
+                        .withRemedy(call.again());
+            }
+        }
+    }
+
+    private void remove(Call call, ClusterContext clusterContext, String name, List<Orphan> orphans)
             throws InterruptedException {
         var byCluster = new LinkedHashMap<String, List<Machine>>();
         var known = orphans.stream().filter(Orphan::known).map(Orphan::machine).toList();
@@ -201,6 +222,7 @@ final class Gc implements Command {
         LockedRun.of(call, clusterContext, "gc")
                 .continuedBy("belt gc")
                 .run(() -> {
+                    requireUnchanged(call, clusterContext, name, orphans);
                     try (Progress progress = call.progress("gc");
                             MachineProvider provider =
                                     clusterContext.providers().open(name, progress)) {
