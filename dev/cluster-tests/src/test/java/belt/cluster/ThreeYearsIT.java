@@ -79,6 +79,8 @@ class ThreeYearsIT extends SharedCluster {
     private void passTheYears() throws InterruptedException {
         nodes = ok(NODES);
         await(CURL, "\\w+");
+        // Proxies from before the first certificate refuse HTTPS until they are replaced.
+        await("belt service inspect -f '{{.UpdateStatus.State}}' belt-proxy", "completed");
         page = ok(CURL);
         String serial = ok(SERIAL);
         sh.ssh("pool1", "cp " + IDENTITY + " /root/first.pem");
