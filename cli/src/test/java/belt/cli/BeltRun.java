@@ -9,8 +9,10 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
+import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
+import java.io.SequenceInputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.InstantSource;
@@ -81,5 +83,30 @@ final class BeltRun {
         out = stdout.toString(StandardCharsets.UTF_8);
         err = stderr.toString(StandardCharsets.UTF_8);
         return was;
+    }
+
+    interface Change {
+        void apply() throws IOException;
+    }
+
+    /// Answers the next prompt with yes, after making a change while the prompt waits.
+    void confirmAfter(Change change) {
+        terminals = new Terminals(true, false, true);
+        in =
+                new SequenceInputStream(
+                        new InputStream() {
+                            @Override
+                            public int read() throws IOException {
+                                change.apply();
+                                return -1;
+                            }
+
+                            @Override
+                            public int read(byte[] buffer, int offset, int length)
+                                    throws IOException {
+                                return read();
+                            }
+                        },
+                        new ByteArrayInputStream("y\n".getBytes(StandardCharsets.UTF_8)));
     }
 }

@@ -2,13 +2,10 @@ package belt.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import belt.cli.term.Terminals;
+import belt.operations.workspace.state.Access;
+import belt.operations.workspace.state.ClusterState;
 import belt.provider.digitalocean.testkit.FakeDigitalOcean;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.SequenceInputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
@@ -46,7 +43,7 @@ class GcTest {
     void keepsAMachineThatReturnsToTheInventoryDuringThePrompt() throws IOException {
         Path inventory = folder.resolve(".belt/demo/machines.jsonl");
         Path saved = Files.move(inventory, folder.resolve("saved"));
-        confirmAfter(() -> Files.move(saved, inventory));
+        run.confirmAfter(() -> Files.move(saved, inventory));
 
         assertRefused();
     }
@@ -54,7 +51,7 @@ class GcTest {
     @Test
     void keepsAFailedMachineWhoseCreationCompletesDuringThePrompt() throws IOException {
         Path journal = recordExpiredFailure("digitalocean");
-        confirmAfter(() -> Files.writeString(journal, ""));
+        run.confirmAfter(() -> Files.writeString(journal, ""));
 
         assertRefused();
     }
@@ -66,6 +63,22 @@ class GcTest {
         assertThat(ocean.paid()).containsExactly("web1");
 
         recordExpiredFailure("digitalocean");
+        run.belt(0, "gc", "-y", "--accept-risk", "data-loss");
+        assertThat(ocean.paid()).isEmpty();
+    }
+
+    @Test
+    void keepsTheMachinesOfAnotherClusterThatIsLocked() throws IOException {
+        var demo = new ClusterState(folder.resolve(".belt/demo"), Access.READ_WRITE);
+        Files.delete(demo.folder().resolve("machines.jsonl"));
+        run.belt(0, "cluster", "new", "--driver", "digitalocean", "other");
+        run.belt(0, "use", "other");
+
+        try (var _ = demo.lock("adopt", InstantSource.system())) {
+            run.belt(6, "gc", "-y", "--accept-risk", "data-loss");
+        }
+        assertThat(ocean.paid()).containsExactly("web1");
+
         run.belt(0, "gc", "-y", "--accept-risk", "data-loss");
         assertThat(ocean.paid()).isEmpty();
     }
@@ -95,29 +108,5 @@ class GcTest {
         return Files.write(
                 folder.resolve(".belt/demo/journal.jsonl"),
                 events.lines().map(prefix::concat).toList());
-    }
-
-    private interface FileChange {
-        void apply() throws IOException;
-    }
-
-    private void confirmAfter(FileChange change) {
-        run.terminals = new Terminals(true, false, true);
-        run.in =
-                new SequenceInputStream(
-                        new InputStream() {
-                            @Override
-                            public int read() throws IOException {
-                                change.apply();
-                                return -1;
-                            }
-
-                            @Override
-                            public int read(byte[] buffer, int offset, int length)
-                                    throws IOException {
-                                return read();
-                            }
-                        },
-                        new ByteArrayInputStream("y\n".getBytes(StandardCharsets.UTF_8)));
     }
 }

@@ -82,6 +82,74 @@ class RelocationTest {
     }
 
     @Test
+    void aConfirmationDoesNotCoverDataThatArrivesDuringThePrompt(SharedCluster shared)
+            throws Throwable {
+        with(
+                shared,
+                DB,
+                (cluster, node) -> {
+                    for (String verb :
+                            List.of("rm", "machine rm", "stop", "restart", "swarm leave")) {
+                        String name = "late-" + verb.replace(' ', '-');
+                        BeltRun run = interactive(cluster);
+                        run.confirmAfter(() -> {
+                            int tasks = cluster.tasks().size();
+                            cluster.belt(
+                                    "service create -d --name %1$s --mount src=%1$s,dst=/data --constraint node.hostname==%2$s hello"
+                                            .formatted(name, node));
+                            cluster.await("the new task", () -> cluster.tasks().size() > tasks);
+                            cluster.gate().reset();
+                        });
+
+                        run.belt(
+                                verb.equals("machine rm") ? 1 : 6,
+                                HostedCluster.words(verb + " " + node));
+
+                        assertThat(run.err).contains("the data on the selected machines");
+                        assertThat(cluster.gate().changes()).as(verb).isEmpty();
+                    }
+                });
+    }
+
+    @Test
+    void aWorkerThatIsPromotedDuringThePromptIsNotRemoved(SharedCluster shared) throws Throwable {
+        with(
+                shared,
+                DB,
+                (cluster, node) -> {
+                    BeltRun run = interactive(cluster);
+                    run.confirmAfter(() -> cluster.belt("node promote " + node));
+
+                    run.belt(6, "rm", node);
+
+                    assertThat(run.err).contains("the managers of cluster");
+                    cluster.belt("node demote " + node);
+                });
+    }
+
+    @Test
+    void aConfirmationHoldsIfNothingChanges(SharedCluster shared) throws Throwable {
+        with(
+                shared,
+                DB,
+                (cluster, node) -> {
+                    BeltRun run = interactive(cluster);
+                    run.confirmAfter(() -> {});
+
+                    run.belt(0, "restart", node);
+
+                    assertThat(run.err).contains("[y/N]");
+                    assertThat(cluster.gate().changes()).isNotEmpty();
+                });
+    }
+
+    private static BeltRun interactive(HostedCluster cluster) {
+        BeltRun run = cluster.operator();
+        run.env.remove("BELT_YES");
+        return run;
+    }
+
+    @Test
     void aVolumeStaysBehindOnlyIfTheRiskIsAccepted(SharedCluster shared) throws Throwable {
         with(
                 shared,

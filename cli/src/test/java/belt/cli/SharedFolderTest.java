@@ -145,6 +145,21 @@ class SharedFolderTest {
     }
 
     @Test
+    void aMachineThatIsRecreatedDuringThePromptKeepsItsRecord() throws Exception {
+        create(owner, "w1");
+        BeltRun waiting = in("owner");
+        waiting.confirmAfter(() -> {
+            remove(0, owner, "w1");
+            create(owner, "w1");
+        });
+
+        waiting.belt(6, "rm", "w1");
+
+        assertThat(waiting.err).contains("the machines of cluster demo changed");
+        assertThat(recorded("owner")).contains("w1");
+    }
+
+    @Test
     void aSecondCommandWaitsForTheFirst() throws Exception {
         create(owner, "w1");
         BeltRun ada = admin("ada");

@@ -76,6 +76,11 @@ public final class Screen {
         }
     }
 
+    /// Whether the operator has been asked for input.
+    public boolean hasPrompted() {
+        return answers != null;
+    }
+
     /// The stream for the thread that holds the terminal.
     PrintStream terminal() {
         return terminal;

@@ -5,6 +5,7 @@ import belt.cli.command.Command;
 import belt.cli.command.Execution;
 import belt.cli.command.LockedRun;
 import belt.cli.command.Opt;
+import belt.cli.command.PromptRecheck;
 import belt.cli.command.Spec;
 import belt.cli.output.Result;
 import belt.core.BeltException;
@@ -43,10 +44,12 @@ final class ClusterRm implements Command {
     @Override
     public int run(Call call) throws InterruptedException {
         var contexts = new ArrayList<ClusterContext>();
+        var rechecks = new ArrayList<PromptRecheck>();
         for (String name : call.arguments()) { // check all before removing the first
             ClusterContext clusterContext =
                     ClusterContext.of(
                             call.onCluster(name).invocation(), call.workspace().require(name));
+            rechecks.add(new PromptRecheck(call, clusterContext));
             requireEmpty(clusterContext);
             contexts.add(clusterContext);
         }
@@ -54,6 +57,9 @@ final class ClusterRm implements Command {
         return Execution.of(call, names, name -> PlannedChange.remove("cluster", name, ""))
                 .asking("Remove " + String.join(", ", names) + ", including keys and certificates?")
                 .run(() -> {
+                    for (PromptRecheck recheck : rechecks) {
+                        recheck.requireUnchanged();
+                    }
                     for (ClusterContext clusterContext : contexts) {
                         remove(call, clusterContext);
                         String name = clusterContext.cluster().name();

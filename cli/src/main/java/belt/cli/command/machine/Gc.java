@@ -2,6 +2,7 @@ package belt.cli.command.machine;
 
 import belt.cli.command.Call;
 import belt.cli.command.Command;
+import belt.cli.command.Execution;
 import belt.cli.command.Exit;
 import belt.cli.command.Globals;
 import belt.cli.command.LockedRun;
@@ -208,6 +209,19 @@ final class Gc implements Command {
         }
     }
 
+    /// Locking a shared cluster also reveals the machines that other operators have added to it.
+    private static void withLocks(Call call, List<String> clusters, Execution.Step work)
+            throws InterruptedException {
+        if (clusters.isEmpty()) {
+            work.run();
+            return;
+        }
+        var context =
+                ClusterContext.of(call.invocation(), call.workspace().require(clusters.getFirst()));
+        LockedRun.of(call, context, "gc")
+                .run(() -> withLocks(call, clusters.subList(1, clusters.size()), work));
+    }
+
     private void remove(Call call, ClusterContext clusterContext, String name, List<Orphan> orphans)
             throws InterruptedException {
         var byCluster = new LinkedHashMap<String, List<Machine>>();
@@ -219,9 +233,8 @@ final class Gc implements Command {
                                 .computeIfAbsent(orphan.machine().cluster(), _ -> new ArrayList<>())
                                 .add(orphan.machine()));
         var outcomes = new ArrayList<Outcome<Machine>>();
-        LockedRun.of(call, clusterContext, "gc")
-                .continuedBy("belt gc")
-                .run(() -> {
+        Execution.Step removal =
+                () -> {
                     requireUnchanged(call, clusterContext, name, orphans);
                     try (Progress progress = call.progress("gc");
                             MachineProvider provider =
@@ -240,7 +253,15 @@ final class Gc implements Command {
                         OutcomeSummary.values(outcomes)
                                 .forEach(machine -> progress.done(machine.name(), "removed"));
                     }
-                });
+                };
+        List<String> others =
+                call.workspace().clusters().stream()
+                        .filter(byCluster::containsKey)
+                        .filter(cluster -> !cluster.equals(clusterContext.cluster().name()))
+                        .toList();
+        LockedRun.of(call, clusterContext, "gc")
+                .continuedBy("belt gc")
+                .run(() -> withLocks(call, others, removal));
         OutcomeSummary.values(outcomes)
                 .forEach(machine ->
                         call.out()

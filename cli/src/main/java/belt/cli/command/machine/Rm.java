@@ -4,6 +4,7 @@ import belt.cli.command.Call;
 import belt.cli.command.Command;
 import belt.cli.command.Execution;
 import belt.cli.command.LockedRun;
+import belt.cli.command.PromptRecheck;
 import belt.cli.command.RelocationGuard;
 import belt.cli.command.Spec;
 import belt.cli.output.Result;
@@ -53,12 +54,13 @@ final class Rm implements Command {
     @Override
     public int run(Call call) throws InterruptedException {
         ClusterContext clusterContext = ClusterContext.of(call.invocation(), call.cluster());
+        var recheck = new PromptRecheck(call, clusterContext);
         MachineListing.Look look = new WorkspaceWiring(clusterContext).listing().look(false);
         List<Machine> all = look.machines();
         List<Machine> chosen =
                 new AccessWiring(clusterContext).selection().among(call.arguments(), all);
         return Execution.of(call, chosen, machine -> planned(machine, look))
-                .noting(() -> confirmed(call, clusterContext, chosen, look))
+                .noting(() -> confirmed(call, clusterContext, chosen, look, recheck))
                 .run(() -> {
                     chosen.stream()
                             .map(Machine::provider)
@@ -69,7 +71,7 @@ final class Rm implements Command {
                                             .hostSetup()
                                             .requireNoBlocker(type));
                     boolean whole = chosen.size() == all.size();
-                    Removal removal = confirmed(call, clusterContext, chosen, look);
+                    Removal removal = confirmed(call, clusterContext, chosen, look, recheck);
                     LockedRun.of(call, clusterContext, "rm")
                             .continuedBy(call.again())
                             .run(() -> {
@@ -151,12 +153,14 @@ final class Rm implements Command {
             Call call,
             ClusterContext clusterContext,
             List<Machine> chosen,
-            MachineListing.Look look)
+            MachineListing.Look look,
+            PromptRecheck recheck)
             throws InterruptedException {
         boolean whole = chosen.size() == look.machines().size();
         Set<String> names = chosen.stream().map(Machine::name).collect(Collectors.toSet());
         Managers managers =
                 whole ? Managers.NONE : new MachinesWiring(call.invocation()).managerSearch().all();
+        recheck.watch(managers, names);
         managers.toleranceAfter(names).ifPresent(call.out()::say);
         var guard =
                 new RelocationGuard(
@@ -174,6 +178,7 @@ final class Rm implements Command {
                         ? managers.lossAfter(names)
                         : managers.doubtAbout(existing);
         loss.ifPresent(what -> call.risks().accept(what, Risk.LOSE_QUORUM));
+        recheck.requireUnchanged();
         return new Removal(loss.isPresent() ? List.of() : managers.nodesOf(names), guard);
     }
 

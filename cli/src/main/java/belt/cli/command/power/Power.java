@@ -4,6 +4,7 @@ import belt.cli.command.Call;
 import belt.cli.command.Command;
 import belt.cli.command.Execution;
 import belt.cli.command.Globals;
+import belt.cli.command.PromptRecheck;
 import belt.cli.command.RelocationGuard;
 import belt.cli.command.Spec;
 import belt.cli.command.op.RecordedOperation;
@@ -73,6 +74,7 @@ final class Power implements Command {
     @Override
     public int run(Call call) throws InterruptedException {
         ClusterContext clusterContext = ClusterContext.of(call.invocation(), call.cluster());
+        var recheck = new PromptRecheck(call, clusterContext);
         List<Machine> all = new WorkspaceWiring(clusterContext).listing().refreshed(false);
         List<Machine> machines =
                 new AccessWiring(clusterContext).selection().among(call.arguments(), all);
@@ -101,12 +103,14 @@ final class Power implements Command {
                             .requireNoBlocker(clusterContext.providers().defaultType());
                     confirm(call, clusterContext, machines);
                     Managers managers = managers(clusterContext);
+                    recheck.watch(managers, names(machines));
                     confirm(
                             call,
                             clusterContext,
                             machines,
                             managers,
                             machines.size() == all.size());
+                    recheck.requireUnchanged();
                     OperationRecorder.Work work =
                             progress -> {
                                 progress.expect(machines.size());

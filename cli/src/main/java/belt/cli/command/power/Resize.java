@@ -4,6 +4,7 @@ import belt.cli.command.Call;
 import belt.cli.command.Command;
 import belt.cli.command.Execution;
 import belt.cli.command.Globals;
+import belt.cli.command.PromptRecheck;
 import belt.cli.command.Spec;
 import belt.cli.command.op.RecordedOperation;
 import belt.core.Words;
@@ -44,6 +45,7 @@ final class Resize implements Command {
     @Override
     public int run(Call call) throws InterruptedException {
         ClusterContext clusterContext = ClusterContext.of(call.invocation(), call.cluster());
+        var recheck = new PromptRecheck(call, clusterContext);
         String size = call.argument(0);
         List<String> words = call.arguments().subList(1, call.arguments().size());
         List<Machine> chosen =
@@ -56,14 +58,14 @@ final class Resize implements Command {
         return Execution.of(call, plan.planned())
                 .showing(call.out()::applied)
                 .unlessUnchanged(call.out()::nothingToDo)
-                .noting(() -> confirmedOrder(call, clusterContext, plan))
+                .noting(() -> confirmedOrder(call, clusterContext, plan, recheck))
                 .noting(() -> call.out().term(plan.cost()))
                 .run(() -> {
                     new MachinesWiring(call.invocation())
                             .hostSetup()
                             .requireNoBlocker(clusterContext.providers().defaultType());
                     confirm(call, clusterContext, plan);
-                    ResizeOrder order = confirmedOrder(call, clusterContext, plan);
+                    ResizeOrder order = confirmedOrder(call, clusterContext, plan, recheck);
                     RecordedOperation.run(
                             call,
                             clusterContext,
@@ -96,14 +98,17 @@ final class Resize implements Command {
 
     /// Asks about the risks of stopping the machines.
     private static ResizeOrder confirmedOrder(
-            Call call, ClusterContext clusterContext, ResizePlan plan) throws InterruptedException {
+            Call call, ClusterContext clusterContext, ResizePlan plan, PromptRecheck recheck)
+            throws InterruptedException {
         Managers managers = managers(call, clusterContext, plan);
+        recheck.watch(managers, plan.stopped());
         ResizeOrder order = ResizeOrder.of(plan.changes(), managers);
         if (!order.endangered().isEmpty()) {
             call.risks().confirm(Managers.whileDown(order.endangered()), Risk.LOSE_QUORUM);
         }
         Power.confirmRestart(
                 call, new MembershipWiring(clusterContext).outage(managers, plan.stopped()));
+        recheck.requireUnchanged();
         return order;
     }
 

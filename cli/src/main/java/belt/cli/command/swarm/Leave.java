@@ -5,6 +5,7 @@ import belt.cli.command.Command;
 import belt.cli.command.Execution;
 import belt.cli.command.Globals;
 import belt.cli.command.Opt;
+import belt.cli.command.PromptRecheck;
 import belt.cli.command.RelocationGuard;
 import belt.cli.command.Spec;
 import belt.cli.output.Result;
@@ -58,6 +59,7 @@ final class Leave implements Command {
     @Override
     public int run(Call call) throws InterruptedException {
         ClusterState cluster = call.cluster();
+        var recheck = new PromptRecheck(call, ClusterContext.lazy(call.invocation(), cluster));
         List<Machine> machines = call.selection().of(call.arguments());
 
         var guards = new ArrayList<RelocationGuard>();
@@ -83,8 +85,9 @@ final class Leave implements Command {
                                                 + ", including any managers?",
                                         Risk.LOSE_QUORUM);
                     }
-                    confirmData(call, cluster, machines).ifPresent(guards::add);
+                    confirmData(call, cluster, machines, recheck).ifPresent(guards::add);
                 })
+                .checking(recheck::requireUnchanged)
                 .noting(() -> refusals(call, cluster, machines))
                 .run(() -> {
                     if (!guards.isEmpty()) {
@@ -127,9 +130,11 @@ final class Leave implements Command {
     ///
     /// @return empty if no working cluster remains
     private Optional<RelocationGuard> confirmData(
-            Call call, ClusterState cluster, List<Machine> machines) throws InterruptedException {
+            Call call, ClusterState cluster, List<Machine> machines, PromptRecheck recheck)
+            throws InterruptedException {
         Managers managers = new MachinesWiring(call.invocation(), cluster).managerSearch().all();
         Set<String> names = machines.stream().map(Machine::name).collect(Collectors.toSet());
+        recheck.watch(managers, names);
         var guard =
                 new RelocationGuard(
                         call,

@@ -4,6 +4,7 @@ import belt.cli.command.Call;
 import belt.cli.command.Command;
 import belt.cli.command.Execution;
 import belt.cli.command.Exit;
+import belt.cli.command.PromptRecheck;
 import belt.cli.command.Spec;
 import belt.core.Words;
 import belt.operations.Progress;
@@ -58,6 +59,7 @@ final class Down implements Command {
         new AccessWiring(call.invocation(), workspace.require(file.name())).folderRefresh().run();
         ClusterContext clusterContext =
                 ClusterContext.of(call.invocation(), workspace.require(file.name()));
+        var recheck = new PromptRecheck(call, clusterContext);
         List<Machine> machines = new WorkspaceWiring(clusterContext).listing().refreshed(false);
         var plan = new DownPlan(file.name(), machines.stream().map(Machine::name).toList());
         return Execution.of(call, plan.planned())
@@ -77,6 +79,7 @@ final class Down implements Command {
                                                 + Words.count(machines.size(), "machine")
                                                 + ", including all data?",
                                         Risk.DATA_LOSS))
+                .checking(recheck::requireUnchanged)
                 .locking(clusterContext, FileArgument.holder(call))
                 .run(() -> {
                     try (Progress progress = call.progress("down")) {

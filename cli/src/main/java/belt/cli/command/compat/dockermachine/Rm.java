@@ -5,6 +5,7 @@ import belt.cli.command.Command;
 import belt.cli.command.Execution;
 import belt.cli.command.Globals;
 import belt.cli.command.Opt;
+import belt.cli.command.PromptRecheck;
 import belt.cli.command.RelocationGuard;
 import belt.cli.command.Spec;
 import belt.cli.term.TerminalPrompt;
@@ -51,6 +52,7 @@ final class Rm implements Command {
         var fleet = new Fleet(call);
         List<Machine> machines = fleet.named();
         ClusterContext clusterContext = fleet.clusterContext();
+        var recheck = new PromptRecheck(call, clusterContext);
         var guards = new ArrayList<RelocationGuard>();
         return Execution.of(
                         call,
@@ -72,7 +74,7 @@ final class Rm implements Command {
                             .line(
                                     "WARNING: This action will delete both local reference and remote instance.");
                 })
-                .guarded(() -> warn(call, clusterContext, machines).ifPresent(guards::add))
+                .guarded(() -> warn(call, clusterContext, machines, recheck).ifPresent(guards::add))
                 .checking(() ->
                         new TerminalPrompt(
                                         call.io(),
@@ -80,6 +82,7 @@ final class Rm implements Command {
                                         List.of(),
                                         call::findClusterName)
                                 .confirm("Are you sure?"))
+                .checking(recheck::requireUnchanged)
                 .locking(clusterContext, "machine rm")
                 .run(() -> {
                     try (Progress progress = call.progress("rm")) {
@@ -107,11 +110,12 @@ final class Rm implements Command {
     ///
     /// @return empty if no working cluster remains
     private static Optional<RelocationGuard> warn(
-            Call call, ClusterContext clusterContext, List<Machine> machines)
+            Call call, ClusterContext clusterContext, List<Machine> machines, PromptRecheck recheck)
             throws InterruptedException {
         if (machines.size() < clusterContext.cluster().inventory().machines().size()) {
             Set<String> names = machines.stream().map(Machine::name).collect(Collectors.toSet());
             Managers managers = new MachinesWiring(clusterContext).managerSearch().all();
+            recheck.watch(managers, names);
             managers.lossWithout(names).ifPresent(call.out()::warn);
             var guard =
                     new RelocationGuard(
