@@ -79,7 +79,7 @@ record DrawnFault(String node, Set<String> causes, String inject) {
                         ? Set.of("packets-lost")
                         : traffic.nft.contains("4789")
                                 ? Set.of("data-port-closed")
-                                : Set.of("data-port-closed", "probe-port-closed"),
+                                : Set.of("data-port-closed", "probe-port-closed", "names-fail"),
                 inject);
     }
 
