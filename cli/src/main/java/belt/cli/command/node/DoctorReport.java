@@ -84,7 +84,7 @@ record DoctorReport(Diagnosis diagnosis, List<ClusterProblem> problems) {
         }
         var nodes = new HashSet<>(finding.nodes());
         var byText = new LinkedHashMap<String, List<String>>();
-        for (String line : finding.evidence()) {
+        for (String line : finding.evidence().stream().distinct().toList()) {
             String node = firstWord(line);
             String text =
                     nodes.contains(node)

@@ -30,6 +30,14 @@ class DoctorReportTest {
     }
 
     @Test
+    void showsARepeatedLineOnce() {
+        List<String> lines = NODES.stream().map(_ -> "it was not seen on web2").toList();
+
+        assertThat(DoctorReport.evidence(new Finding(Cause.REQUESTS_FAIL, NODES, lines, "", false)))
+                .containsExactly("it was not seen on web2");
+    }
+
+    @Test
     void groupsManyEqualProblems() {
         List<ClusterProblem> down =
                 NODES.stream()
