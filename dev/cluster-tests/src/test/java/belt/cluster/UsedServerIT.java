@@ -53,7 +53,10 @@ class UsedServerIT {
         return sh.ssh("-c lab server", "set -e\n" + script);
     }
 
-    private void isAsFound() {
+    private void isAsFound() throws InterruptedException {
+        // systemd lists the removed unit until the socket holder's last sleep has ended.
+        Operator.eventually(
+                "the sleep has ended", () -> server("pgrep -xf 'sleep 2' || true").isEmpty());
         server("sh state | diff /tmp/found -");
     }
 
