@@ -80,7 +80,7 @@ record Handshakes(String from, List<Target> targets) {
                 }
                 end.pause(pause);
             }
-            long due = rounds * targets.stream().filter(each -> !each.udp()).count();
+            // The socket also receives the answers to other probes in this namespace.
             Deadline.in(window.dividedBy(3))
                     .await(
                             Duration.ofMillis(20),
@@ -89,7 +89,9 @@ record Handshakes(String from, List<Target> targets) {
                                         .forEach(each ->
                                                 answers.putIfAbsent(
                                                         each.sequence() - first, each.accepted()));
-                                return answers.size() >= due;
+                                return sent.stream()
+                                        .map(Syn::number)
+                                        .allMatch(answers::containsKey);
                             });
             // The source ports repeat after eight runs, which can be sooner than connection
             // tracking forgets them.

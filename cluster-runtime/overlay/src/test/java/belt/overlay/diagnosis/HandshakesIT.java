@@ -2,6 +2,7 @@ package belt.overlay.diagnosis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import belt.core.Deadline;
 import belt.core.testkit.Needs;
 import belt.linux.Capabilities;
 import belt.linux.Command;
@@ -12,6 +13,7 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.Executors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
@@ -69,6 +71,30 @@ class HandshakesIT {
                 return handshakes.run(Duration.ofMillis(60), turn).getFirst();
             }
         });
+    }
+
+    @Test
+    void answersToAnotherProbeDoNotEndTheWait() throws Exception {
+        probe(81, 0);
+        var refusing =
+                new Handshakes.Target(
+                        Purpose.OUTSIDE,
+                        new InetSocketAddress(InetAddress.getLoopbackAddress(), 82),
+                        false,
+                        "");
+        var other = new Handshakes("", List.of(refusing, refusing, refusing));
+        Duration window = Duration.ofSeconds(3);
+
+        try (var executor = Executors.newSingleThreadExecutor()) {
+            var answered = executor.submit(() -> namespace.call(() -> other.run(window, 1)));
+            Deadline earliestEnd = Deadline.in(window.minusMillis(100));
+
+            Attempt silent = namespace.call(() -> handshakes.run(window, 1)).getFirst();
+
+            assertThat(earliestEnd.passed()).as("the probe waited for late answers").isTrue();
+            assertThat(silent.answered()).isZero();
+            assertThat(answered.get()).allMatch(each -> each.answered() > 0);
+        }
     }
 
     @Test
