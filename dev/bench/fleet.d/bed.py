@@ -13,13 +13,15 @@ SERVICES = "198.51.100.1"
 COUNTERS = f"""
 table ip usage {{
     set broken {{ type ipv4_addr; }}
+    set contacted {{ type ipv4_addr; flags dynamic; }}
     counter connections {{}}
     counter requests {{}}
     chain leaving {{
         type filter hook output priority filter;
         oifname != "wlan0" accept
         tcp flags & psh == psh counter name requests
-        ip daddr != {SERVICES} ip daddr != @broken tcp flags == syn ct status & confirmed == 0 counter name connections
+        ip daddr != {SERVICES} ip daddr != @broken tcp flags == syn ct status & confirmed == 0 counter name connections \
+            add @contacted {{ ip daddr }}
     }}
 }}
 """
@@ -34,15 +36,17 @@ class Measurement:
     sent: int
     received: int
     connections: int  # to healthy machines
+    machines: int  # that received these connections
     requests: int
     cloud_calls: int
     ssh_commands: int
 
-    HEADER = "exit  seconds    CPU     MB  sent MB  received  connections  requests  cloud calls  SSH commands"
+    HEADER = "exit  seconds    CPU     MB  sent MB  received  connections  machines  requests  cloud calls  SSH commands"
 
     def __str__(self) -> str:
         return (f"{self.code:4} {self.seconds:8.1f} {self.cpu_seconds:6.1f} {self.resident_mb:6} {self.sent / 1e6:8.2f}"
-                f" {self.received / 1e6:9.2f} {self.connections:12} {self.requests:9} {self.cloud_calls:12} {self.ssh_commands:13}")
+                f" {self.received / 1e6:9.2f} {self.connections:12} {self.machines:9} {self.requests:9} {self.cloud_calls:12}"
+                f" {self.ssh_commands:13}")
 
 
 def run(*command: str, text: str = "") -> str:
@@ -81,6 +85,7 @@ def node_states() -> collections.Counter:
 
 
 def measure(line: str, log: pathlib.Path) -> Measurement:
+    run("nft", "flush set ip usage contacted")
     before, start = _counters(), time.monotonic()
     with log.open("w") as output:
         process = subprocess.Popen(["belt", "--yes", *line.split()], stdin=subprocess.DEVNULL, stdout=output, stderr=output)
@@ -92,7 +97,8 @@ def measure(line: str, log: pathlib.Path) -> Measurement:
 
 def _counters() -> dict[str, int]:
     link = pathlib.Path("/sys/class/net/wlan0/statistics")
-    listed = json.loads(run("nft", "-j", "list", "counters", "table", "ip", "usage"))["nftables"]
+    listed = json.loads(run("nft", "-j", "list", "table", "ip", "usage"))["nftables"]
     return {"sent": int((link / "tx_bytes").read_text()), "received": int((link / "rx_bytes").read_text()),
             "cloud_calls": cloud()["calls"], "ssh_commands": farm()["commands"],
+            "machines": sum(len(each["set"].get("elem", [])) for each in listed if each.get("set", {}).get("name") == "contacted"),
             **{each["counter"]["name"]: each["counter"]["packets"] for each in listed if "counter" in each}}

@@ -119,8 +119,8 @@ class Life:
             time.sleep(2)
         self.require_ready("the failures")
 
-    def everyday_commands(self) -> list[bed.Measurement]:
-        results = [self.deploy("deployment"), self.up("unchanged up"), self.step("doctor", 1)]
+    def everyday_commands(self) -> dict[str, bed.Measurement]:
+        results = {"deployment": self.deploy("deployment"), "unchanged up": self.up("unchanged up"), "doctor": self.step("doctor", 1)}
         self.require_output("doctor", f"between {self.managers + self.healthy()} nodes")
         findings = set(re.findall(r"\[doctor\.([\w-]+)]", log_of("doctor").read_text()))
         self.require(findings == {"node-silent"}, f"doctor found {findings}")
@@ -216,9 +216,15 @@ def quick(life: Life) -> None:
     life.read_logs()
     life.upgrade_to_broken_daemon()
     life.halve()
-    for before, after in zip(large, life.everyday_commands()):
-        life.require(0 < before.connections <= after.connections + 8,
-                     f"a command needs {before.connections} connections, but {after.connections} with half the workers")
+    for name, after in life.everyday_commands().items():
+        before = large[name]
+        # A worker that responds late to the leader is contacted directly.
+        life.require(0 < before.machines <= after.machines + 4,
+                     f"'{name}' contacts {before.machines} machines, but {after.machines} with half the workers")
+        # If a probe is late, doctor repeats it and traces the firewall at the same time, over one more connection to each machine.
+        tracing = before.machines if name == "doctor" else 0
+        life.require(0 < before.connections <= after.connections + tracing + 8,
+                     f"'{name}' needs {before.connections} connections, but {after.connections} with half the workers")
         life.require(before.ssh_commands == 0, "an everyday command logged in to healthy workers")
     life.remove()
 
