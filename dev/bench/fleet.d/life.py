@@ -221,7 +221,7 @@ def quick(life: Life) -> None:
         # A worker that responds late to the leader is contacted directly.
         life.require(0 < before.machines <= after.machines + 4,
                      f"'{name}' contacts {before.machines} machines, but {after.machines} with half the workers")
-        # If a probe is late, doctor repeats it and traces the firewall at the same time, over one more connection to each machine.
+        # If a probe is lost, doctor repeats it and traces the firewall at the same time, over one more connection to each machine.
         tracing = before.machines if name == "doctor" else 0
         life.require(0 < before.connections <= after.connections + tracing + 8,
                      f"'{name}' needs {before.connections} connections, but {after.connections} with half the workers")
