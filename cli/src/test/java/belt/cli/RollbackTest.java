@@ -38,4 +38,18 @@ class RollbackTest {
         run.belt(0, "cluster", "rm", "demo", "-y");
         assertThat(folder.resolve(".belt")).doesNotExist();
     }
+
+    @Test
+    void aCreateThatFailsDuringThePromptKeepsTheCluster() {
+        var run = new BeltRun(folder);
+        run.belt(0, "cluster", "new", "--driver", "fake", "--define", "most=2", "demo");
+        run.belt(0, "use", "demo");
+        run.confirmAfter(
+                () -> new BeltRun(folder).belt(10, "create", "512mb", "web[1:3]", "--bare"));
+
+        run.belt(10, "cluster", "rm", "demo");
+
+        assertThat(run.err).contains("[y/N]", "an interrupted create operation in cluster demo");
+        assertThat(folder.resolve(".belt/demo/journal.jsonl")).isNotEmptyFile();
+    }
 }

@@ -5,7 +5,6 @@ import belt.cli.command.Command;
 import belt.cli.command.Execution;
 import belt.cli.command.LockedRun;
 import belt.cli.command.Opt;
-import belt.cli.command.PromptRecheck;
 import belt.cli.command.Spec;
 import belt.cli.output.Result;
 import belt.core.BeltException;
@@ -44,12 +43,10 @@ final class ClusterRm implements Command {
     @Override
     public int run(Call call) throws InterruptedException {
         var contexts = new ArrayList<ClusterContext>();
-        var rechecks = new ArrayList<PromptRecheck>();
         for (String name : call.arguments()) { // check all before removing the first
             ClusterContext clusterContext =
                     ClusterContext.of(
                             call.onCluster(name).invocation(), call.workspace().require(name));
-            rechecks.add(new PromptRecheck(call, clusterContext));
             requireEmpty(clusterContext);
             contexts.add(clusterContext);
         }
@@ -57,9 +54,6 @@ final class ClusterRm implements Command {
         return Execution.of(call, names, name -> PlannedChange.remove("cluster", name, ""))
                 .asking("Remove " + String.join(", ", names) + ", including keys and certificates?")
                 .run(() -> {
-                    for (PromptRecheck recheck : rechecks) {
-                        recheck.requireUnchanged();
-                    }
                     for (ClusterContext clusterContext : contexts) {
                         remove(call, clusterContext);
                         String name = clusterContext.cluster().name();
@@ -92,6 +86,8 @@ final class ClusterRm implements Command {
     private void remove(Call call, ClusterContext clusterContext) throws InterruptedException {
         LockedRun.of(call, clusterContext, "cluster rm")
                 .run(() -> {
+                    // Another command may have ordered machines before this one took the lock.
+                    requireEmpty(clusterContext);
                     try (Progress progress = call.progress("cluster rm")) {
                         boolean used =
                                 !clusterContext
