@@ -70,8 +70,11 @@ final class Throttle implements AutoCloseable {
         return group.resolve(cpu.unified() ? "cpu.max" : "cpu.cfs_quota_us");
     }
 
+    /// The processes that give a network its outbound route have groups too, but are not machines.
     private Stream<Path> own() {
-        return groups().stream().filter(each -> !others.contains(each));
+        return groups().stream()
+                .filter(each -> !others.contains(each))
+                .filter(each -> !each.toString().matches(".*-(relay|slirp)"));
     }
 
     private Set<Path> groups() {
