@@ -1,6 +1,7 @@
 package belt.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import java.nio.file.Path;
 import java.time.Duration;
@@ -17,6 +18,7 @@ class StarvedIT {
     private static final String QUICKSTART =
             Operator.CLONE.resolve("examples/quickstart.yaml").toString();
     private static final List<String> MANAGERS = List.of("manager1", "manager2", "manager3");
+    private static final Duration RECOVERY = Duration.ofMinutes(5);
 
     private final Operator operator;
     private final long begunNanos = System.nanoTime();
@@ -50,6 +52,8 @@ class StarvedIT {
 
                     String leader = leaders().getFirst();
                     String other = MANAGERS.get((MANAGERS.indexOf(leader) + 1) % MANAGERS.size());
+                    List<String> survivors =
+                            webTasks().stream().filter(task -> !task.contains(leader)).toList();
                     belt("ssh", leader, "--", "kill -9 $(cat /run/belt/beltd.pid)");
                     belt(
                             "-n",
@@ -61,8 +65,7 @@ class StarvedIT {
                             "after=election",
                             "worker1");
                     assertThat(leaders()).hasSize(1);
-                    noTaskFailed(4, 0, "web");
-                    System.out.println(logs(MANAGERS));
+                    onlyTheCrashedNodeLosesTasks(leader, survivors);
                 });
     }
 
@@ -132,6 +135,38 @@ class StarvedIT {
         assertThat(states).filteredOn(each -> each.startsWith("Running")).hasSize(running);
     }
 
+    /// A crashed leader is marked as down 20 seconds after the election, and a starved beltd can
+    /// take longer to start.
+    private void onlyTheCrashedNodeLosesTasks(String crashed, List<String> survivors)
+            throws Exception {
+        Operator.await(
+                crashed + " to return",
+                () -> belt("node", "ls", "--format", "{{.Status}}"),
+                states -> states.lines().distinct().toList().equals(List.of("Ready")),
+                RECOVERY);
+        Operator.await(
+                "four running tasks and no failed task",
+                this::webTasks,
+                tasks ->
+                        tasks.stream().filter(task -> task.endsWith(",Running")).count() == 4
+                                && tasks.stream()
+                                        .allMatch(task -> task.matches(".*,(Running|Shutdown)")),
+                RECOVERY);
+        assertThat(webTasks()).containsAll(survivors);
+        assertThat(logs(MANAGERS).lines())
+                .filteredOn(line -> line.contains(" is down: "))
+                .allMatch(line -> line.contains("(" + crashed + ")"));
+    }
+
+    /// The ID, node and state of each task, without its age.
+    private List<String> webTasks() {
+        String format = "{{.ID}},{{.Node}},{{.CurrentState}}";
+        return belt("docker", "service", "ps", "--format", format, "web")
+                .lines()
+                .map(line -> line.replaceFirst(" .*", ""))
+                .toList();
+    }
+
     private void noNodeWasDown(List<String> nodes) throws Exception {
         assertThat(logs(nodes))
                 .contains("became leader")
@@ -154,8 +189,8 @@ class StarvedIT {
                 .toList();
     }
 
-    private String belt(String... words) throws Exception {
-        return shown(String.join(" ", words), operator.belt(words));
+    private String belt(String... words) {
+        return shown(String.join(" ", words), assertDoesNotThrow(() -> operator.belt(words)));
     }
 
     private String shown(String command, Operator.Result result) {
