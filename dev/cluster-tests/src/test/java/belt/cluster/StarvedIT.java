@@ -154,7 +154,7 @@ class StarvedIT {
                 RECOVERY);
         assertThat(webTasks()).containsAll(survivors);
         assertThat(logs(MANAGERS).lines())
-                .filteredOn(line -> line.contains(" is down: "))
+                .filteredOn(line -> line.contains(" is down: no heartbeat"))
                 .allMatch(line -> line.contains("(" + crashed + ")"));
     }
 
