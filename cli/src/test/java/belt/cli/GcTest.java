@@ -83,6 +83,28 @@ class GcTest {
         assertThat(ocean.paid()).isEmpty();
     }
 
+    @Test
+    void keepsUnknownMachinesOfASharedClusterWhoseManagersDoNotRespond() throws IOException {
+        var demo = new ClusterState(folder.resolve(".belt/demo"), Access.READ_WRITE);
+        Path inventory = demo.folder().resolve("machines.jsonl");
+        String outdated = Files.readString(inventory);
+        run.belt(0, "create", "s-1vcpu-1gb", "web2", "--bare", "--budget", "1000");
+        Files.writeString(inventory, outdated);
+        demo.markShared();
+        run.belt(0, "cluster", "new", "--driver", "digitalocean", "other");
+
+        for (String current : new String[] {"other", "demo"}) {
+            run.belt(0, "use", current);
+            run.belt(6, "gc", "-y", "--accept-risk", "data-loss");
+            assertThat(run.err).contains("no manager has confirmed the inventory of cluster demo");
+            assertThat(ocean.paid()).containsExactly("web1", "web2");
+        }
+
+        run.belt(0, "rm", "-y", "--accept-risk", "data-loss", "web1");
+        run.belt(0, "gc", "-y", "--accept-risk", "data-loss");
+        assertThat(ocean.paid()).isEmpty();
+    }
+
     private void assertRefused() {
         run.belt(6, "gc");
         assertThat(run.err).contains("web1 changed", "state.outdated");

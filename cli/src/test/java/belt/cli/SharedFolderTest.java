@@ -255,6 +255,26 @@ class SharedFolderTest {
     }
 
     @Test
+    void gcRemovesOnlyMachinesThatTheManagersDoNotKnow() throws Exception {
+        create(owner, "w1");
+        BeltRun ada = admin("ada");
+        create(owner, "w2");
+        Path atProvider = state("owner").resolve("fake/w2");
+        ada.env.put("BELT_API_PORT", Integer.toString(Ports.free()));
+
+        ada.belt(6, "gc", "-y", "--accept-risk", "data-loss");
+        assertThat(atProvider).exists();
+
+        ada.env.put("BELT_API_PORT", Integer.toString(served.port()));
+        String machine = Files.readString(atProvider);
+        remove(0, owner, "w2");
+        ada.belt(0, "ls", "--refresh");
+        Files.writeString(atProvider, machine);
+        ada.belt(0, "gc", "-y", "--accept-risk", "data-loss");
+        assertThat(atProvider).doesNotExist();
+    }
+
+    @Test
     void aListThatNoManagerConfirmsSaysSo() throws Exception {
         BeltRun ada = admin("ada");
         ada.belt(0, "ls");

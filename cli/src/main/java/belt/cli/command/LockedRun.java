@@ -15,6 +15,7 @@ public final class LockedRun implements Exclusive {
     private final boolean planned;
     private @Nullable String continuation;
     private boolean deliversKeys;
+    private boolean needsCompleteInventory;
 
     private LockedRun(Call call, ClusterContext cluster, String holder, boolean planned) {
         this.call = call;
@@ -49,6 +50,12 @@ public final class LockedRun implements Exclusive {
         return this;
     }
 
+    /// For work that treats a machine as unused because it is not in the inventory.
+    public LockedRun needingCompleteInventory(boolean needed) {
+        needsCompleteInventory = needed;
+        return this;
+    }
+
     @Override
     public <T> T get(Section<T> work) throws InterruptedException {
         UnusedOptions.rejectLimits(call);
@@ -60,6 +67,9 @@ public final class LockedRun implements Exclusive {
                         planned
                                 ? new AccessWiring(cluster).locks().take(holder)
                                 : new AccessWiring(cluster).locks().takeToPlan(holder)) {
+            if (needsCompleteInventory) {
+                lock.requireCompleteInventory();
+            }
             if (deliversKeys) {
                 lock.keysDelivered();
             }

@@ -219,6 +219,7 @@ final class Gc implements Command {
         var context =
                 ClusterContext.of(call.invocation(), call.workspace().require(clusters.getFirst()));
         LockedRun.of(call, context, "gc")
+                .needingCompleteInventory(true)
                 .run(() -> withLocks(call, clusters.subList(1, clusters.size()), work));
     }
 
@@ -261,6 +262,7 @@ final class Gc implements Command {
                         .toList();
         LockedRun.of(call, clusterContext, "gc")
                 .continuedBy("belt gc")
+                .needingCompleteInventory(byCluster.containsKey(clusterContext.cluster().name()))
                 .run(() -> withLocks(call, others, removal));
         OutcomeSummary.values(outcomes)
                 .forEach(machine ->

@@ -101,6 +101,20 @@ public final class ClusterLock implements AutoCloseable {
         }
     }
 
+    /// Fails if other operators may have added machines that the inventory lacks. An owner who has
+    /// removed all machines has no manager left to ask.
+    public void requireCompleteInventory() {
+        boolean removed = !cluster.isPersonal() && cluster.inventory().isEmpty();
+        if (cluster.isShared() && !removed && (lease == null || !lease.hasPulled())) {
+            throw new BeltException.Conflict(
+                            StateProblem.OUTDATED,
+                            "no manager has confirmed the inventory of cluster "
+                                    + cluster.name()
+                                    + ", so it may lack machines that are in use: nothing was done")
+                    .withRemedy("belt -c " + cluster.name() + " doctor");
+        }
+    }
+
     /// Says that the command has tried to deliver the admins' keys itself.
     public void keysDelivered() {
         delivers = false;

@@ -56,6 +56,7 @@ public final class Lease {
     private @Nullable Deadline contested;
     private volatile @Nullable String lost;
     private volatile boolean sent;
+    private volatile boolean pulled;
 
     public Lease(
             ClusterState cluster,
@@ -119,7 +120,7 @@ public final class Lease {
                     mirror.beginAnew(manager.get().mirror().read(share.classes(), 0));
                     push(manager.get(), Agreed.markOf(cluster).managers());
                 } else {
-                    synchronize(manager.get(), true);
+                    pulled = synchronize(manager.get(), true);
                 }
                 FolderRefresh.answered(cluster);
                 if (share == Share.ADMIN) { // now, since the command may restart the managers
@@ -202,6 +203,11 @@ public final class Lease {
 
     private void push(ClusterClient manager, List<String> managers) {
         mirror.push(managers, parts -> manager.mirror().write(holder, TIME, parts));
+    }
+
+    /// Whether {@link #take} brought the changes of other operators into the folder.
+    boolean hasPulled() {
+        return pulled;
     }
 
     /// Renews it from now on.
