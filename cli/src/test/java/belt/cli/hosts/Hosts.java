@@ -5,13 +5,11 @@ import belt.daemon.testkit.FakeTask;
 import belt.daemon.testkit.TestCluster;
 import belt.daemon.testkit.TestNode;
 import belt.http.server.ApiHandler;
-import belt.raft.RaftSettings.Elections;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.security.GeneralSecurityException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -22,23 +20,11 @@ import java.util.function.Consumer;
 /// The machines `node1`, `node2`, … that the provider `hosted` makes in this order, before belt has touched them. The beltd of each is
 /// a node of one {@link TestCluster}.
 public final class Hosts implements AutoCloseable {
-    /// A leader steps down if no follower has responded within the maximum. With the production value, a pause of this JVM
-    /// for little more than a second causes an election, after which all nodes are briefly `unknown`.
-    private static final Elections ELECTIONS =
-            new Elections(
-                    TestCluster.TIMERS.elections().min(),
-                    Duration.ofSeconds(4),
-                    TestCluster.TIMERS.elections().firstMin(),
-                    TestCluster.TIMERS.elections().firstMax());
-
     private final ChangeGate gate = new ChangeGate();
     private volatile Consumer<String> observer = _ -> {};
     private final Set<String> contacted = ConcurrentHashMap.newKeySet();
     private final TestCluster nodes =
-            TestCluster.builder()
-                    .timers(TestCluster.TIMERS.withElections(ELECTIONS))
-                    .apis(api -> observed(new GatedApi(api, gate)))
-                    .start();
+            TestCluster.builder().apis(api -> observed(new GatedApi(api, gate))).start();
     private final List<Host> hosts = new ArrayList<>();
     private final Guests guests = new Guests(nodes);
     private final int sshPort = Ports.free();

@@ -176,7 +176,7 @@ class OneManagerIT {
                             manager.settings.member(),
                             directory.resolve("other"),
                             null,
-                            TestManager.QUICK,
+                            TestManager.ELECTIONS,
                             manager.settings.log(),
                             manager.settings.snapshots());
             assertThatThrownBy(() -> new TestManager(other).start(StartMode.NEW_CLUSTER))

@@ -81,7 +81,11 @@ class PeerTlsIT {
                         own.bindPort(),
                         stored -> stored.replace("127.0.0.99:", "127.0.0.1:"));
         var current = new CurrentIdentity(identity(CertificateRole.MANAGER, own.id().value()));
-        return new TestManager(withTls(RaftSettings.of(member, plain.directory(), null), current));
+        return new TestManager(
+                withTls(
+                        RaftSettings.of(member, plain.directory(), null)
+                                .withElections(plain.elections()),
+                        current));
     }
 
     @Test

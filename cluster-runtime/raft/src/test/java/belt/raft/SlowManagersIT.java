@@ -87,6 +87,13 @@ class SlowManagersIT {
                         own.bindPort(),
                         address ->
                                 "127.0.0.1:" + Objects.requireNonNull(links.get(address)).port());
-        return RaftSettings.of(member, plain.directory(), null).withElections(plain.elections());
+        var shorterThanARoundTrip =
+                new RaftSettings.Elections(
+                        Duration.ofMillis(400),
+                        Duration.ofMillis(800),
+                        plain.elections().firstMin(),
+                        plain.elections().firstMax());
+        return RaftSettings.of(member, plain.directory(), null)
+                .withElections(shorterThanARoundTrip);
     }
 }

@@ -18,13 +18,13 @@ import org.jspecify.annotations.Nullable;
 
 /// A manager in this process, with the events that it received.
 public final class TestManager implements RaftListener, AutoCloseable {
-    public static final Duration TIMEOUT = Duration.ofSeconds(20);
+    public static final Duration TIMEOUT = Duration.ofSeconds(60);
 
-    /// Short elections, so that tests are quick.
-    static final RaftSettings.Elections QUICK =
+    /// The first election is quick. The long maximum keeps a leader in office while a busy host stalls.
+    static final RaftSettings.Elections ELECTIONS =
             new RaftSettings.Elections(
-                    Duration.ofMillis(400),
                     Duration.ofMillis(800),
+                    Duration.ofSeconds(4),
                     Duration.ofMillis(100),
                     Duration.ofMillis(300));
 
@@ -49,7 +49,7 @@ public final class TestManager implements RaftListener, AutoCloseable {
                                 port),
                         directory,
                         null)
-                .withElections(QUICK)
+                .withElections(ELECTIONS)
                 .withLog(
                         new RaftSettings.LogLimits(
                                 8 << 20, 64 << 10, 2, 16 << 20, 1 << 20, Duration.ofMillis(3)));

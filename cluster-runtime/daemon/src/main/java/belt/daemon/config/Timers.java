@@ -33,9 +33,4 @@ public record Timers(
                     Duration.ofSeconds(2),
                     Duration.ofSeconds(10),
                     Duration.ofMinutes(1));
-
-    public Timers withElections(RaftSettings.Elections other) {
-        return new Timers(
-                other, raftPauses, dispatcher, reconnects, roleRetry, leaderWait, certificateCheck);
-    }
 }

@@ -48,13 +48,13 @@ import org.jspecify.annotations.Nullable;
 /// }
 /// ```
 public final class TestCluster implements AutoCloseable {
-    /// Short pauses, but the time limits of production: a limit that a busy machine misses would change the leader in
-    /// the middle of a test.
-    public static final Timers TIMERS =
+    /// Short pauses, but generous time limits. A leader steps down if no majority has responded within the maximum election
+    /// timeout. With the production value, a pause of this JVM for little more than a second would cause an election.
+    private static final Timers TIMERS =
             new Timers(
                     new RaftSettings.Elections(
                             Timers.DEFAULT.elections().min(),
-                            Timers.DEFAULT.elections().max(),
+                            Duration.ofSeconds(4),
                             Duration.ofMillis(100),
                             Duration.ofMillis(300)),
                     new RaftSettings.Pauses(
@@ -81,7 +81,6 @@ public final class TestCluster implements AutoCloseable {
         private int apiPort = Ports.free();
         private int clusterPort = Ports.free();
         private Duration heartbeat = Duration.ofSeconds(1);
-        private Timers timers = TIMERS;
         private InstantSource clock = InstantSource.system();
         private @Nullable Path operatorFolder;
         private Consumer<FakeMachine> machines = _ -> {};
@@ -137,12 +136,6 @@ public final class TestCluster implements AutoCloseable {
             return this;
         }
 
-        /// Instead of {@link #TIMERS}.
-        public Builder timers(Timers other) {
-            timers = other;
-            return this;
-        }
-
         /// An operator's folder `.belt/NAME`, whose CA signs the APIs' certificates; it gets one if it has none.
         public Builder operatorFolder(Path folder) {
             operatorFolder = folder;
@@ -195,7 +188,7 @@ public final class TestCluster implements AutoCloseable {
                         folder,
                         new TestNode.PortNumbers(
                                 settings.apiPort, settings.clusterPort, Ports.free()),
-                        settings.timers,
+                        TIMERS,
                         settings.heartbeat,
                         new ApiCertificates(
                                 operator == null ? folder : operator, folder.resolve("client")),
