@@ -100,8 +100,10 @@ class GcTest {
             assertThat(ocean.paid()).containsExactly("web1", "web2");
         }
 
+        run.belt(6, "gc", "--strangers", "-y", "--accept-risk", "data-loss");
         run.belt(0, "rm", "-y", "--accept-risk", "data-loss", "web1");
-        run.belt(0, "gc", "-y", "--accept-risk", "data-loss");
+        run.belt(6, "gc", "-y", "--accept-risk", "data-loss");
+        run.belt(0, "gc", "--strangers", "-y", "--accept-risk", "data-loss");
         assertThat(ocean.paid()).isEmpty();
     }
 

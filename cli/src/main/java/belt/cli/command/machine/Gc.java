@@ -209,8 +209,13 @@ final class Gc implements Command {
         }
     }
 
+    /// A cluster without known machines has no manager to ask, like one that is not configured.
+    private boolean isAcceptedStranger(Call call, ClusterContext context) {
+        return call.has(strangers) && context.cluster().inventory().isEmpty();
+    }
+
     /// Locking a shared cluster also reveals the machines that other operators have added to it.
-    private static void withLocks(Call call, List<String> clusters, Execution.Step work)
+    private void withLocks(Call call, List<String> clusters, Execution.Step work)
             throws InterruptedException {
         if (clusters.isEmpty()) {
             work.run();
@@ -219,7 +224,7 @@ final class Gc implements Command {
         var context =
                 ClusterContext.of(call.invocation(), call.workspace().require(clusters.getFirst()));
         LockedRun.of(call, context, "gc")
-                .needingCompleteInventory(true)
+                .needingCompleteInventory(!isAcceptedStranger(call, context))
                 .run(() -> withLocks(call, clusters.subList(1, clusters.size()), work));
     }
 
@@ -262,7 +267,9 @@ final class Gc implements Command {
                         .toList();
         LockedRun.of(call, clusterContext, "gc")
                 .continuedBy("belt gc")
-                .needingCompleteInventory(byCluster.containsKey(clusterContext.cluster().name()))
+                .needingCompleteInventory(
+                        byCluster.containsKey(clusterContext.cluster().name())
+                                && !isAcceptedStranger(call, clusterContext))
                 .run(() -> withLocks(call, others, removal));
         OutcomeSummary.values(outcomes)
                 .forEach(machine ->

@@ -101,11 +101,9 @@ public final class ClusterLock implements AutoCloseable {
         }
     }
 
-    /// Fails if other operators may have added machines that the inventory lacks. An owner who has
-    /// removed all machines has no manager left to ask.
+    /// Fails if other operators may have added machines that the inventory lacks.
     public void requireCompleteInventory() {
-        boolean removed = !cluster.isPersonal() && cluster.inventory().isEmpty();
-        if (cluster.isShared() && !removed && (lease == null || !lease.hasPulled())) {
+        if (cluster.isShared() && (lease == null || !lease.hasPulled())) {
             throw new BeltException.Conflict(
                             StateProblem.OUTDATED,
                             "no manager has confirmed the inventory of cluster "
