@@ -133,9 +133,21 @@ record CapturedRequest(RequestPath path, int id, Result result, List<Point> poin
     /// A timeout with no lost or repeated packet is the fault of a slow process.
     boolean isMerelySlow() {
         return result == Result.STALLED
-                && loss().isEmpty()
+                && loss().map(this::operatorAwaitsTask).orElse(true)
                 && !points.isEmpty()
                 && points.stream().allMatch(each -> each.seen().repeats() == 0);
+    }
+
+    /// Nothing is captured on the operator's machine, so replies are always last seen leaving a node.
+    /// A lost reply would be repeated, but a payload that is lost on its way to the node leaves no trace.
+    private boolean operatorAwaitsTask(Point last) {
+        return path.from().equals(RequestPath.OPERATOR)
+                && backend().isPresent()
+                && last.seen().reply()
+                && stage(last) == Stage.ADDRESSED_NODE
+                && last.leavesNode()
+                && (progress(true) <= TestRequest.PAYLOAD_BYTES
+                        || progress(false) > 2 * TestRequest.PAYLOAD_BYTES);
     }
 
     /// Where the reset that the client received first appeared.
