@@ -270,6 +270,9 @@ class SharedFolderTest {
         remove(0, owner, "w2");
         ada.belt(0, "ls", "--refresh");
         Files.writeString(atProvider, machine);
+        BeltRun reader = operator("reader", OperatorRole.READ);
+        Files.createSymbolicLink(state("reader").resolve("fake"), atProvider.getParent());
+        reader.belt(4, "gc", "-y", "--accept-risk", "data-loss");
         ada.belt(0, "gc", "-y", "--accept-risk", "data-loss");
         assertThat(atProvider).doesNotExist();
     }

@@ -4,6 +4,7 @@ import belt.core.BeltException;
 import belt.core.StopRequest;
 import belt.operations.access.ssh.AdminKeys;
 import belt.operations.access.ssh.KeyDelivery;
+import belt.operations.workspace.cluster.FolderRole;
 import belt.operations.workspace.invocation.Reporter;
 import belt.operations.workspace.state.ClusterState;
 import belt.operations.workspace.state.StateLock;
@@ -103,6 +104,7 @@ public final class ClusterLock implements AutoCloseable {
 
     /// Fails if other operators may have added machines that the inventory lacks.
     public void requireCompleteInventory() {
+        FolderRole.requireAdmin(cluster, "remove machines");
         if (cluster.isShared() && (lease == null || !lease.hasPulled())) {
             throw new BeltException.Conflict(
                             StateProblem.OUTDATED,

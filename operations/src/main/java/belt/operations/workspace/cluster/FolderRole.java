@@ -15,7 +15,7 @@ public final class FolderRole {
 
     /// @param action such as `remove machines`
     /// @throws BeltException.MissingCredentials if the folder's role is below `admin`
-    static void requireAdmin(ClusterState cluster, String action) {
+    public static void requireAdmin(ClusterState cluster, String action) {
         findDenial(cluster, action)
                 .ifPresent(text -> {
                     throw new BeltException.MissingCredentials(ClientProblem.NOT_LET_IN, text);
