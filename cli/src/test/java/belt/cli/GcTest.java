@@ -103,6 +103,21 @@ class GcTest {
         run.belt(6, "gc", "--strangers", "-y", "--accept-risk", "data-loss");
         run.belt(0, "rm", "-y", "--accept-risk", "data-loss", "web1");
         run.belt(6, "gc", "-y", "--accept-risk", "data-loss");
+        run.belt(0, "use", "other");
+        run.belt(6, "gc", "--strangers", "-y", "--accept-risk", "data-loss");
+        run.belt(0, "-c", "demo", "gc", "--strangers", "-y", "--accept-risk", "data-loss");
+        assertThat(ocean.paid()).isEmpty();
+    }
+
+    @Test
+    void keepsUnknownClustersWhenOneClusterIsSelected() throws IOException {
+        run.belt(0, "cluster", "new", "--driver", "digitalocean", "other");
+        run.belt(0, "use", "other");
+        Files.move(folder.resolve(".belt/demo"), folder.resolve("saved"));
+
+        run.belt(0, "-c", "other", "gc", "--strangers", "-y", "--accept-risk", "data-loss");
+        assertThat(ocean.paid()).containsExactly("web1");
+
         run.belt(0, "gc", "--strangers", "-y", "--accept-risk", "data-loss");
         assertThat(ocean.paid()).isEmpty();
     }

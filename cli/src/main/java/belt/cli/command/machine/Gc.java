@@ -121,11 +121,10 @@ final class Gc implements Command {
             type = provider.type();
             for (Machine machine : provider.list(Selection.everythingOfBelt())) {
                 boolean ours =
-                        clusters.contains(machine.cluster())
-                                ? call.find(Globals.CONTEXT)
+                        (clusters.contains(machine.cluster()) || call.has(strangers))
+                                && call.find(Globals.CONTEXT)
                                         .map(machine.cluster()::equals)
-                                        .orElse(true)
-                                : call.has(strangers);
+                                        .orElse(true);
                 boolean lost =
                         !known.contains(machine.provider() + " " + machine.id())
                                 && !underWay.contains(machine.batch());
@@ -215,7 +214,7 @@ final class Gc implements Command {
     }
 
     /// Locking a shared cluster also reveals the machines that other operators have added to it.
-    private void withLocks(Call call, List<String> clusters, Execution.Step work)
+    private static void withLocks(Call call, List<String> clusters, Execution.Step work)
             throws InterruptedException {
         if (clusters.isEmpty()) {
             work.run();
@@ -224,7 +223,7 @@ final class Gc implements Command {
         var context =
                 ClusterContext.of(call.invocation(), call.workspace().require(clusters.getFirst()));
         LockedRun.of(call, context, "gc")
-                .needingCompleteInventory(!isAcceptedStranger(call, context))
+                .needingCompleteInventory(true)
                 .run(() -> withLocks(call, clusters.subList(1, clusters.size()), work));
     }
 
