@@ -234,6 +234,23 @@ class SharedFolderTest {
     }
 
     @Test
+    void updatingTheConfigurationKeepsAnotherOperatorsChange() throws Exception {
+        create(owner, "w1");
+        admin("ada").belt(0, "cluster", "update", "region=sgp1");
+
+        int exit = owner.run("cluster", "update", "image=123456");
+
+        Path config = state("owner").resolve("config.yml");
+        assertThat(config).content().contains("sgp1").doesNotContain("123456");
+        assertThat(exit).isEqualTo(6);
+        assertThat(owner.err).contains("state.outdated");
+
+        owner.belt(0, "cluster", "update", "image=123456");
+
+        assertThat(config).content().contains("sgp1", "123456");
+    }
+
+    @Test
     void withoutAManagerTheFolderWorksAndCatchesUpLater() throws Exception {
         create(owner, "w1");
         BeltRun ada = admin("ada");

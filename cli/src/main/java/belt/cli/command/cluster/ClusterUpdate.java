@@ -16,6 +16,7 @@ import belt.operations.workspace.plan.Phrase;
 import belt.operations.workspace.plan.PlannedChange;
 import belt.operations.workspace.state.ClusterConfig;
 import belt.operations.workspace.state.ClusterState;
+import belt.operations.workspace.state.StateProblem;
 import belt.provider.ProviderType;
 import java.util.ArrayList;
 import java.util.List;
@@ -68,7 +69,18 @@ final class ClusterUpdate implements Command {
         return Execution.of(call, diff)
                 .showing(call.out()::plan)
                 .locking(ClusterContext.of(call.invocation(), cluster), "cluster update")
-                .run(() -> cluster.save(changed));
+                .run(() -> save(cluster, old, changed));
+    }
+
+    /// Taking the lock fetches the changes of other operators, which the plan does not include.
+    private static void save(ClusterState cluster, ClusterConfig old, ClusterConfig changed) {
+        if (!cluster.config().equals(old)) {
+            throw new BeltException.Conflict(
+                            StateProblem.OUTDATED,
+                            "another command changed the configuration of " + cluster.name())
+                    .withDetail("nothing was done");
+        }
+        cluster.save(changed);
     }
 
     private int accept(Call call, SharedSettings shared) throws InterruptedException {
