@@ -51,8 +51,9 @@ record MachineRemoval(LocalHost host) {
         }
     }
 
+    /// Runs for clusters of every provider, so the user may have no access to the host's directory.
     void forgetCluster(String cluster, ClusterFolder folder) throws InterruptedException {
-        if (!Files.isDirectory(host.shared().folder())) {
+        if (!Files.isWritable(host.shared().folder())) {
             refuseIfMachinesAreLeft(cluster, folder);
             Tree.remove(folder.folder());
             return;
