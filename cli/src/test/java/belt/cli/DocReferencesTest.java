@@ -85,15 +85,13 @@ class DocReferencesTest {
     }
 
     private static List<Path> files() throws IOException {
-        try (var all = Files.walk(ROOT)) {
-            return all.filter(file -> isRead(ROOT.relativize(file).toString())).sorted().toList();
-        }
+        return CheckoutFiles.list(ROOT).stream()
+                .filter(file -> isRead(ROOT.relativize(file).toString()))
+                .toList();
     }
 
     private static boolean isRead(String file) {
-        return (file.endsWith(".java") || file.endsWith(".md"))
-                && !file.contains("target/")
-                && !file.startsWith(".");
+        return file.endsWith(".java") || file.endsWith(".md");
     }
 
     /// Their numbers, with which the names of their files begin.

@@ -9,7 +9,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /// Code, help and errors use the words of the field.
@@ -28,14 +27,12 @@ class FieldWordsTest {
 
     @Test
     void noSourceHasAnotherWord() throws IOException {
-        List<Path> sources;
-        try (Stream<Path> all = Files.walk(ROOT)) {
-            sources =
-                    all.filter(each ->
-                                    each.toString().contains("/src/main/java/")
-                                            && each.toString().endsWith(".java"))
-                            .toList();
-        }
+        List<Path> sources =
+                CheckoutFiles.list(ROOT).stream()
+                        .filter(each ->
+                                each.toString().contains("/src/main/java/")
+                                        && each.toString().endsWith(".java"))
+                        .toList();
         assertThat(sources).hasSizeGreaterThan(300);
         var found = new ArrayList<String>();
         for (Path source : sources) {

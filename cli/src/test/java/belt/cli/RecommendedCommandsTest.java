@@ -51,10 +51,10 @@ class RecommendedCommandsTest {
     @TestFactory
     Stream<DynamicTest> whatIsNamedExists() throws IOException {
         Path root = Path.of("..").toAbsolutePath().normalize();
-        List<Path> files;
-        try (var all = Files.walk(root)) {
-            files = all.filter(file -> isRead(root.relativize(file).toString())).sorted().toList();
-        }
+        List<Path> files =
+                CheckoutFiles.list(root).stream()
+                        .filter(file -> isRead(root.relativize(file).toString()))
+                        .toList();
         assertThat(files).hasSizeGreaterThan(300);
         return files.stream()
                 .map(file ->
@@ -69,10 +69,8 @@ class RecommendedCommandsTest {
                         || file.endsWith(".txt") && file.contains("src/main/resources")
                         || file.endsWith(".md");
         return ours
-                && !file.contains("target/")
                 && !file.startsWith("docs/adr") // what was decided then
-                && !file.startsWith("docs/benchmarks") // wrong words are measured there, too
-                && !file.startsWith(".");
+                && !file.startsWith("docs/benchmarks"); // wrong words are measured there, too
     }
 
     private static String text(Path file) {
@@ -139,16 +137,15 @@ class RecommendedCommandsTest {
     void helpOpensEveryPageThatIsNamed() throws IOException {
         Path root = Path.of("..").toAbsolutePath().normalize();
         Pattern named = Pattern.compile("belt help ([a-z][a-z0-9.-]*[a-z0-9])");
-        try (var all = Files.walk(root)) {
-            var run = new BeltRun(folder);
-            assertThat(
-                            all.filter(file -> isRead(root.relativize(file).toString()))
-                                    .flatMap(file -> named.matcher(text(file)).results())
-                                    .map(match -> match.group(1))
-                                    .distinct())
-                    .contains("belt.yaml", "compose", "https")
-                    .allSatisfy(topic -> run.belt(0, "help", topic));
-        }
+        var run = new BeltRun(folder);
+        assertThat(
+                        CheckoutFiles.list(root).stream()
+                                .filter(file -> isRead(root.relativize(file).toString()))
+                                .flatMap(file -> named.matcher(text(file)).results())
+                                .map(match -> match.group(1))
+                                .distinct())
+                .contains("belt.yaml", "compose", "https")
+                .allSatisfy(topic -> run.belt(0, "help", topic));
     }
 
     /// Examples are read as they are typed, arguments and all.

@@ -4,6 +4,7 @@ import static belt.cli.schema.Validator.CLUSTER_FILE;
 import static belt.cli.schema.Validator.COMPOSE_FILE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import belt.cli.CheckoutFiles;
 import belt.operations.up.clusterfile.ClusterFileKeys;
 import belt.operations.up.schema.EditorSchemas;
 import com.networknt.schema.InputFormat;
@@ -126,12 +127,9 @@ class SchemaExamplesTest {
     private static List<Path> files(String pattern) throws IOException {
         var found = new ArrayList<Path>();
         for (String root : List.of("README.md", "docs", "examples")) {
-            try (var files = Files.walk(Path.of("..", root))) {
-                files.filter(file ->
-                                file.toString().matches(pattern)
-                                        && !file.toString().contains("/.belt/"))
-                        .forEach(found::add);
-            }
+            CheckoutFiles.list(Path.of("..", root)).stream()
+                    .filter(file -> file.toString().matches(pattern))
+                    .forEach(found::add);
         }
         return found;
     }
