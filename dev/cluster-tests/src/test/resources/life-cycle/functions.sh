@@ -76,11 +76,18 @@ nodes() {
 
 # Lists the tasks that are starting or stopping, except on nodes that are down.
 changing_tasks() {
-    local down
+    local down services
     down=$(api manager1 /nodes | jq -c '[.[] | select(.Status.State == "down") | .ID]')
-    api manager1 /tasks | jq -c --argjson down "$down" '[.[] | select(.NodeID | IN($down[]) | not)
+    services=$(api manager1 /services | jq -c 'map({(.ID): .Spec.Name}) | add')
+    api manager1 /tasks | jq -c --argjson down "$down" --argjson services "$services" '[.[] | select(.NodeID | IN($down[]) | not)
         | select(.Status.State | test("complete|shutdown|failed|rejected|orphaned") | not)
-        | select(.Status.State != "running" or .DesiredState != "running") | [.ID, .Status.State, .DesiredState]]'
+        | select(.Status.State != "running" or .DesiredState != "running") | [$services[.ServiceID], .Status.State, .DesiredState, .ID]]'
+}
+
+# Filters the output of changing_tasks. In 0.3.0, a proxy that is replaced while it starts can miss its stop signal. It then idles
+# until its node is upgraded.
+without_stuck_proxies() {
+    jq -c 'map(select(.[:3] != ["belt-proxy", "starting", "shutdown"]))'
 }
 
 # Lists the documented labels of the project's services.

@@ -54,6 +54,7 @@ class LifeCycleIT extends SharedCluster {
     private final List<Backup> backups = new ArrayList<>();
     private @Nullable HttpServer webhookServer;
     private @Nullable ShopUsers users;
+    private boolean nodesUpgraded;
 
     @BeforeAll
     void needLoopDevices() {
@@ -178,6 +179,7 @@ class LifeCycleIT extends SharedCluster {
                 .contains(backups.getFirst().snapshot());
         sh.ok("belt node upgrade -y");
         assertThat(sh.ok(upgraded)).isEqualTo("4");
+        nodesUpgraded = true;
         assertSameContainers();
     }
 
@@ -292,7 +294,9 @@ class LifeCycleIT extends SharedCluster {
     }
 
     private void awaitTasks() throws InterruptedException {
-        sh.await("changing_tasks", "\\[]");
+        sh.await(
+                nodesUpgraded ? "changing_tasks" : "changing_tasks | without_stuck_proxies",
+                "\\[]");
     }
 
     private List<String> addresses(List<String> nodes) {

@@ -257,7 +257,7 @@ final class ContainerController implements Controller, ContainerWatch.Watcher {
             awaitClient();
         } else {
             prepareStart(id);
-            startLimiter.within(() -> startOnce(id));
+            startLimiter.launch(() -> startOnce(id));
         }
     }
 

@@ -80,7 +80,7 @@ final class ExecController implements Controller, ExecWatch.Watched {
     @Override
     public Observation start() throws InterruptedException {
         if (!folder.started()) {
-            startLimiter.within(() -> {
+            startLimiter.launch(() -> {
                 launch(new ExecPlan(work));
                 return true;
             });
@@ -198,9 +198,10 @@ final class ExecController implements Controller, ExecWatch.Watched {
         if (folder.exitCode().isEmpty()) {
             Duration grace = work.spec().task().container().stopGracePeriod();
             int signal = Signal.number(work.spec().task().container().stopSignal());
-            program().ifPresent(program -> program.signal(signal));
+            Optional<ProcessId> program = program();
+            program.ifPresent(process -> process.signal(signal));
             if (work.spec().container().labels().containsKey(ProxyLabels.LINGERS)) {
-                linger();
+                linger(program, signal);
             } else {
                 Deadline.in(grace == null ? ContainerSpec.DEFAULT_STOP_GRACE_PERIOD : grace)
                         .await(POLL_INTERVAL, () -> folder.exitCode().isPresent());
@@ -211,10 +212,14 @@ final class ExecController implements Controller, ExecWatch.Watched {
         return observe(folder.exitCode().orElse(128 + Signal.KILL));
     }
 
-    /// A replaced proxy keeps its WebSockets open for as long as the leader allows.
-    private void linger() throws InterruptedException {
+    /// A replaced proxy keeps its WebSockets open for as long as the leader allows. The stop signal is repeated, because a proxy that is
+    /// still starting can miss it and would then never exit.
+    private void linger(Optional<ProcessId> found, int signal) throws InterruptedException {
+        Optional<ProcessId> program = found;
         while (!unlisted && folder.exitCode().isEmpty() && folder.process().isPresent()) {
             Deadline.in(LINGER_INTERVAL).pause(LINGER_INTERVAL);
+            program = program.or(this::program);
+            program.ifPresent(process -> process.signal(signal));
         }
     }
 

@@ -1,5 +1,9 @@
 package belt.agent.task;
 
+import belt.core.Deadline;
+import java.time.Duration;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.Semaphore;
 
 /// Limits how many containers or processes are created or started concurrently. Measured: 100 containers take 16.8 s at
@@ -7,6 +11,9 @@ import java.util.concurrent.Semaphore;
 public final class StartLimiter {
     /// The limit at which a node's engine performs best.
     public static final int DEFAULT_LIMIT = 16;
+
+    /// How long an interrupt waits for a launch that hangs.
+    private static final Duration LAUNCH_TIMEOUT = Duration.ofMinutes(1);
 
     private final Semaphore permits;
 
@@ -22,6 +29,37 @@ public final class StartLimiter {
         } finally {
             permits.release();
         }
+    }
+
+    /// Like {@link #within}, for work that starts a container or process. Once that work has begun, an interrupt takes effect only
+    /// after it. An abandoned launch would continue unseen, and the stop that caused the interrupt would find nothing to stop.
+    public <T> T launch(Work<T> work) throws InterruptedException {
+        return within(() -> {
+            var launch = new FutureTask<>(work::run);
+            Thread thread = Thread.ofVirtual().name("launch").start(launch);
+            try {
+                return launch.get();
+            } catch (InterruptedException e) {
+                awaitEnd(thread);
+                throw e;
+            } catch (ExecutionException e) {
+                throw e.getCause() instanceof RuntimeException cause
+                        ? cause
+                        : new IllegalStateException(e.getCause());
+            }
+        });
+    }
+
+    private static void awaitEnd(Thread launch) {
+        Deadline deadline = Deadline.in(LAUNCH_TIMEOUT);
+        while (launch.isAlive() && !deadline.passed()) {
+            try {
+                launch.join(deadline.left());
+            } catch (InterruptedException _) {
+                // The caller already reports an interrupt.
+            }
+        }
+        launch.interrupt();
     }
 
     /// Work that may be interrupted.

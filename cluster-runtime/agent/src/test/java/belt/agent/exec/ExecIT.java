@@ -6,12 +6,14 @@ import belt.agent.testing.FakeFiles;
 import belt.agent.testing.Specs;
 import belt.agent.testing.TestNode;
 import belt.agent.testing.Wait;
+import belt.core.Deadline;
 import belt.core.RandomId;
 import belt.core.testkit.Needs;
 import belt.linux.CgroupLayout;
 import belt.linux.MountTable;
 import belt.linux.ProcessId;
 import belt.model.ContainerSpec;
+import belt.model.ContainerStatus;
 import belt.model.PortConfig;
 import belt.model.Protocol;
 import belt.model.PublishMode;
@@ -152,8 +154,10 @@ class ExecIT {
 
     @Test
     void aReplacedProxyOutlivesItsGracePeriodUntilItIsRemoved() throws InterruptedException {
+        // Like HAProxy, it reacts only to the first signal.
+        String trap = "trap 'trap \"\" TERM; sleep 1; echo alive' TERM";
         ContainerSpec proxy =
-                shell("trap 'sleep 1; echo alive' TERM; echo up; while :; do sleep 0.05; done")
+                shell(trap + "; echo up; while :; do sleep 0.05; done")
                         .container()
                         .change()
                         .labels(Map.of(ProxyLabels.LINGERS, "true"))
@@ -169,6 +173,73 @@ class ExecIT {
 
         node.assign(spec, Specs.task(task, TaskState.REMOVE));
         node.await(task, TaskState.SHUTDOWN);
+    }
+
+    @Test
+    void aProxyThatMissesItsStopSignalWhileStartingStillEnds() throws Exception {
+        Path resume = folder.resolve("resume");
+        String script =
+                """
+                trap 'echo missed' TERM
+                echo up
+                until [ -e '%s' ]; do sleep 0.05; done
+                trap 'exit 0' TERM
+                while :; do sleep 0.05; done
+                """
+                        .formatted(resume);
+        ContainerSpec proxy =
+                shell(script)
+                        .container()
+                        .change()
+                        .labels(
+                                Map.of(
+                                        ProxyLabels.LINGERS, "true",
+                                        ContainerSpec.AWAIT_PORT, "0"))
+                        .build();
+        ServiceSpec spec = Specs.service(TaskRuntime.EXEC, proxy, Resources.NONE);
+        node.run(task, spec);
+        node.await(task, TaskState.STARTING);
+        Wait.until("up", () -> logText().contains("up"));
+
+        node.assign(spec, Specs.task(task, TaskState.SHUTDOWN));
+        Wait.until("the missed signal", () -> logText().contains("missed"));
+        Files.createFile(resume);
+
+        assertThat(node.await(task, TaskState.SHUTDOWN).container())
+                .extracting(ContainerStatus::exitCode)
+                .isEqualTo(0);
+    }
+
+    /// The stop arrives at another point of the launch in each round.
+    @Test
+    void aProxyThatIsStoppedDuringItsLaunchLeavesNoProcess() throws InterruptedException {
+        ContainerSpec proxy =
+                shell("exec sleep 600")
+                        .container()
+                        .change()
+                        .labels(Map.of(ProxyLabels.LINGERS, "true"))
+                        .build();
+        ServiceSpec spec = Specs.service(TaskRuntime.EXEC, proxy, Resources.NONE);
+        for (String written : List.of(ExecFolder.PROGRAM, ExecFolder.PID, ExecFolder.CHILD)) {
+            String id = RandomId.next();
+            var files = new ExecFolder(folder.resolve("exec").resolve(id));
+            node.run(id, spec);
+            try {
+                assertThat(
+                                Deadline.in(Duration.ofMinutes(1))
+                                        .await(
+                                                Duration.ofNanos(1),
+                                                () -> Files.exists(files.file(written))))
+                        .isTrue();
+
+                node.assign(spec, Specs.task(id, TaskState.SHUTDOWN));
+
+                node.await(id, TaskState.SHUTDOWN);
+                assertThat(files.exitCode()).as("exit code, stopped at '%s'", written).isPresent();
+            } finally {
+                node.remove(id);
+            }
+        }
     }
 
     private String logText() {
