@@ -106,6 +106,22 @@ class ServiceRollbackTest {
         assertThat(run.err).contains("same as its current one");
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {ROLLBACK, "service update --rollback -d shop_web", "compose rollback -d"})
+    void asksBeforeItRemovesTheProtectionOfARoute(String rollback) throws IOException {
+        String route = "x-belt: {routes: [{host: a.test, https: false%s}]}";
+        ServiceSpec open = deploy(1, route.formatted(""));
+        ServiceSpec restricted = deploy(2, route.formatted(", allow: [192.0.2.0/24]"));
+
+        belt(10, rollback + " -y");
+        assertThat(run.err).contains("more clients access to a.test/", "expose");
+        assertThat(web().spec()).isEqualTo(restricted);
+
+        belt(0, rollback + " -y --accept-risk expose");
+        assertThat(web().spec().settings().routing()).isEqualTo(open.settings().routing());
+    }
+
     @Test
     void suggestsTheFullNameOfAComposeService() throws IOException {
         deploy(1, "");

@@ -44,6 +44,10 @@ public final class RollbackRun {
                                                 RollbackChecks.checkPorts(
                                                         rollback.openedPorts(),
                                                         call.risks()::accept))
+                                        .guarded(() ->
+                                                RollbackChecks.checkRoutes(
+                                                        rollback.openedRoutes(),
+                                                        call.risks()::accept))
                                         .asking("Roll back stack " + stack + "?"),
                         () -> {
                             if (!call.has(detach)) {

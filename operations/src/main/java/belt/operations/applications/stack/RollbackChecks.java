@@ -59,6 +59,15 @@ public final class RollbackChecks {
         }
     }
 
+    /// @param opened the result of {@link RouteExposure#opened}
+    public static void checkRoutes(List<String> opened, BiConsumer<String, Risk> risks) {
+        if (!opened.isEmpty()) {
+            risks.accept(
+                    "the rollback can give more clients access to " + Risks.named(opened),
+                    Risk.EXPOSE);
+        }
+    }
+
     static Stream<String> openedPorts(ServiceSpec current, ServiceSpec restored) {
         return PortExposure.opened(current, restored)
                 .map(port -> PublishedPort.of(port) + " of " + restored.name());

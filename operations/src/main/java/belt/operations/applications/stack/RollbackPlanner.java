@@ -34,12 +34,14 @@ public final class RollbackPlanner {
     /// @param restored the objects that the plan restores
     /// @param deployment the id of the deployment that it reverts
     /// @param openedPorts the ports of existing services that become public, such as `6379:6379/tcp of shop_redis`
+    /// @param openedRoutes the hosts and paths that lose protection
     /// @param failed the services that did not keep running in the restored release either
     public record Rollback(
             StackSpec restored,
             StackPlan plan,
             String deployment,
             List<String> openedPorts,
+            List<String> openedRoutes,
             List<String> failed) {}
 
     private final ClusterClient manager;
@@ -124,6 +126,9 @@ public final class RollbackPlanner {
                 plan,
                 release.replacedBy(),
                 wanted.services().values().stream().flatMap(this::openedPorts).toList(),
+                RouteExposure.opened(
+                        live.of(stack).services().stream().map(ServiceSummary::spec),
+                        wanted.services().values().stream()),
                 release.failed());
     }
 

@@ -14,7 +14,7 @@ public enum Risk {
     LOSE_QUORUM,
     /// The operator could be locked out.
     LOSE_ACCESS,
-    /// SSH, the API or a closed port of a service becomes reachable from the whole internet.
+    /// SSH, the API, a closed port or a protected route becomes reachable from the whole internet.
     EXPOSE,
     /// It costs money.
     COST;

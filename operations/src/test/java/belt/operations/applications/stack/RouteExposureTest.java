@@ -1,0 +1,56 @@
+package belt.operations.applications.stack;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import belt.model.route.Route;
+import java.util.HashMap;
+import java.util.List;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class RouteExposureTest {
+    /// Parses routes such as `a.test/ + a.test/admin basic_auth=staff`.
+    private static List<Route> routes(String text) {
+        var labels = new HashMap<String, String>();
+        String[] routes = text.isEmpty() ? new String[0] : text.split(" \\+ ", -1);
+        for (int i = 0; i < routes.length; i++) {
+            String prefix = Route.PREFIX + i + ".";
+            for (String word : routes[i].split(" ", -1)) {
+                String[] setting = word.split("=", 2);
+                if (setting.length == 2) {
+                    labels.put(prefix + setting[0], setting[1]);
+                } else {
+                    labels.put(prefix + "host", word.substring(0, word.indexOf('/')));
+                    labels.put(prefix + "path", word.substring(word.indexOf('/')));
+                }
+            }
+        }
+        return Route.of(labels);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    a.test/ basic_auth=s                | a.test/                              | a.test/
+                    a.test/ allow=10.0.0.1              | a.test/                              | a.test/
+                    a.test/ allow=10.0.0.1              | a.test/ allow=10.0.0.0/8             | a.test/
+                    a.test/ basic_auth=s allow=10.0.0.1 | a.test/ allow=10.0.0.1               | a.test/
+                    a.test/ + a.test/x basic_auth=s     | a.test/                              | a.test/x
+                    a.test/ basic_auth=s                | a.test/ basic_auth=s + a.test/x      | a.test/x
+                    *.a.test/ + b.a.test/ basic_auth=s  | *.a.test/                            | b.a.test/
+                    a.test/ basic_auth=s                | b.test/                              | b.test/
+                    a.test/ basic_auth=s                | a.test/ basic_auth=t                 | ''
+                    a.test/ allow=10.0.0.1,10.0.0.2     | a.test/ allow=10.0.0.2               | ''
+                    a.test/ basic_auth=s                | ''                                   | ''
+                    a.test/ basic_auth=s                | a.test/ redirect=b.test              | ''
+                    a.test/x + a.test/xy basic_auth=s   | a.test/x                             | ''
+                    a.test/ + a.test/x basic_auth=s     | a.test/ + a.test/x basic_auth=s      | ''
+                    a.test/                             | a.test/ + b.test/                    | ''
+                    """)
+    void namesWhatLosesProtection(String current, String restored, String opened) {
+        assertThat(String.join(" ", RouteExposure.opened(routes(current), routes(restored))))
+                .isEqualTo(opened);
+    }
+}
