@@ -73,13 +73,18 @@ record DrawnFault(String node, Set<String> causes, String inject) {
             return new DrawnFault(node, Set.of("forward-blocked"), inject);
         }
         // names and the probes' own port are UDP too
+        // If the probes do not identify the rule, the test requests do, and report rule-drops.
         return new DrawnFault(
                 node,
                 percent < 100
                         ? Set.of("packets-lost")
                         : traffic.nft.contains("4789")
-                                ? Set.of("data-port-closed")
-                                : Set.of("data-port-closed", "probe-port-closed", "names-fail"),
+                                ? Set.of("data-port-closed", "rule-drops")
+                                : Set.of(
+                                        "data-port-closed",
+                                        "probe-port-closed",
+                                        "names-fail",
+                                        "rule-drops"),
                 inject);
     }
 
