@@ -5,12 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import belt.cli.command.Exit;
 import belt.cli.fake.ServedCluster;
 import belt.client.ServiceSummary;
+import belt.core.Deadline;
 import belt.daemon.testkit.FakeMachine;
 import belt.model.ServiceSpec;
 import belt.model.UpdateStatus;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -120,6 +123,51 @@ class ServiceRollbackTest {
 
         belt(0, rollback + " -y --accept-risk expose");
         assertThat(web().spec().settings().routing()).isEqualTo(open.settings().routing());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"undo", "op cancel service/shop_web"})
+    void asksBeforeItRevertsAnUpdateThatProtectsARoute(String command) throws Exception {
+        deploy(1, "x-belt: {routes: [{host: a.test, https: false}]}");
+        // The constraint keeps the update running, so that it can be canceled.
+        belt(
+                0,
+                "service update -y -d --label-add belt.route.1.allow=192.0.2.0/24"
+                        + " --constraint-add node.labels.none==1 shop_web");
+        ServiceSpec restricted = web().spec();
+        assertThat(
+                        Deadline.in(Duration.ofMinutes(1))
+                                .await(
+                                        Duration.ofMillis(20),
+                                        () -> web().updateStatus().isPresent()))
+                .isTrue();
+
+        belt(10, command + " -y");
+        assertThat(run.err).contains("more clients access to a.test/");
+        assertThat(web().spec()).isEqualTo(restricted);
+
+        belt(0, command + " -y --accept-risk expose");
+        assertThat(web().spec().labels()).doesNotContainKey("belt.route.1.allow");
+    }
+
+    @Test
+    void asksBeforeAProtectedServiceReturnsToAPublicHost() throws IOException {
+        for (String route :
+                List.of("host: a.test, path: /admin", "host: b.test, allow: [10.0.0.1]")) {
+            Files.writeString(
+                    folder.resolve("compose.yaml"),
+                    """
+                    name: shop
+                    services:
+                      web: {image: belt.internal/web:1, x-belt: {routes: [{host: a.test, https: false}]}}
+                      admin: {image: belt.internal/web:1, x-belt: {routes: [{%s, https: false}]}}
+                    """
+                            .formatted(route));
+            belt(0, "compose up -d");
+        }
+
+        belt(10, "compose rollback -d -y");
+        assertThat(run.err).contains("more clients access to a.test/admin");
     }
 
     @Test

@@ -20,6 +20,7 @@ import belt.model.ServiceSpec;
 import belt.operations.access.api.Apis;
 import belt.operations.applications.relocation.Forecast;
 import belt.operations.applications.relocation.Relocation;
+import belt.operations.applications.stack.RollbackChecks;
 import belt.operations.diagnosis.history.DeploymentUndo;
 import belt.operations.diagnosis.history.Undo;
 import belt.operations.diagnosis.history.UndoGuard;
@@ -79,6 +80,7 @@ final class UndoCommand implements Command {
                 .showing(call.out()::applied)
                 .guarded(guard::confirm)
                 .guarded(() -> confirmRisks(call, client, undo.entry()))
+                .guarded(() -> confirmRoutes(call, undo.entry()))
                 .asking(
                         "Undo change %d, '%s' by %s?"
                                 .formatted(
@@ -91,6 +93,16 @@ final class UndoCommand implements Command {
                     call.out().say("change " + undo.entry().number() + " was reverted");
                     call.out().next("belt history");
                 });
+    }
+
+    private static void confirmRoutes(Call call, HistoryEntry entry) {
+        if (entry.edit() instanceof Edit.OfService edit) {
+            ServiceSpec before = edit.before();
+            ServiceSpec after = edit.after();
+            if (before != null && after != null) {
+                RollbackChecks.checkRoutes(after, before, call.risks()::accept);
+            }
+        }
     }
 
     /// The former spec of a node may drain or demote it.

@@ -10,6 +10,7 @@ import belt.client.ServiceSummary;
 import belt.core.BeltException;
 import belt.operations.access.api.Apis;
 import belt.operations.applications.service.TaskLimit;
+import belt.operations.applications.stack.RollbackChecks;
 import belt.operations.membership.MembershipWiring;
 import belt.operations.membership.tracking.ClusterOperation;
 import belt.operations.membership.tracking.OperationProblem;
@@ -19,6 +20,7 @@ import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.plan.Phrase;
 import belt.operations.workspace.plan.PlannedChange;
 import java.util.List;
+import java.util.Optional;
 
 /// `belt op cancel`.
 final class OpCancel implements Command {
@@ -60,10 +62,10 @@ final class OpCancel implements Command {
         }
         if (call.planning() && operation.seen() == null) {
             ClusterClient client = apis.manager().client();
-            client.services()
-                    .find(serviceOf(operation))
-                    .flatMap(ServiceSummary::previousSpec)
+            Optional<ServiceSummary> service = client.services().find(serviceOf(operation));
+            service.flatMap(ServiceSummary::previousSpec)
                     .ifPresent(spec -> TaskLimit.check(client, List.of(spec)));
+            service.ifPresent(seen -> confirmRoutes(call, seen));
         }
         return Execution.of(call, planned(operation))
                 .run(() -> {
@@ -79,7 +81,9 @@ final class OpCancel implements Command {
             String service = serviceOf(operation);
             call.prompt().confirm("Roll back the update of " + service + "?");
             ClusterClient client = apis.manager().client();
-            client.services().rollback(client.services().require(service));
+            ServiceSummary seen = client.services().require(service);
+            confirmRoutes(call, seen);
+            client.services().rollback(seen);
             call.out().next("belt op attach " + operation.id());
         } else if (operation.state().active()) {
             records.cancel(operation);
@@ -95,6 +99,12 @@ final class OpCancel implements Command {
             records.remove(operation);
             call.out().say("operation " + operation.id() + " was removed");
         }
+    }
+
+    private static void confirmRoutes(Call call, ServiceSummary service) {
+        service.previousSpec()
+                .ifPresent(previous ->
+                        RollbackChecks.checkRoutes(service.spec(), previous, call.risks()::accept));
     }
 
     private static PlannedChange planned(ClusterOperation operation) {

@@ -15,13 +15,11 @@ import belt.model.ServiceSpec;
 import belt.model.UpdateStatus;
 import belt.operations.applications.service.ForeignWriters;
 import belt.operations.applications.stack.RollbackChecks;
-import belt.operations.applications.stack.RouteExposure;
 import belt.operations.applications.stack.StackProblem;
 import belt.operations.workspace.invocation.Risk;
 import belt.operations.workspace.plan.PlannedChange;
 import java.util.List;
 import java.util.function.BiConsumer;
-import java.util.stream.Stream;
 
 /// `belt service rollback`, and the work of `belt service update --rollback`.
 final class ServiceRollback implements Command {
@@ -72,9 +70,7 @@ final class ServiceRollback implements Command {
                             RollbackChecks.checkService(client, seen.spec(), restored, risks);
                             // Docker has no protected routes, so this check stops any service.
                             RollbackChecks.checkRoutes(
-                                    RouteExposure.opened(
-                                            Stream.of(seen.spec()), Stream.of(restored)),
-                                    call.risks()::acceptByName);
+                                    seen.spec(), restored, call.risks()::acceptByName);
                             explainScope(call, seen);
                         },
                         () -> client.services().rollback(seen));

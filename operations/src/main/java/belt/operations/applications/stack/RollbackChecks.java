@@ -59,6 +59,12 @@ public final class RollbackChecks {
         }
     }
 
+    /// Checks the routes of one service that returns to an earlier spec.
+    public static void checkRoutes(
+            ServiceSpec current, ServiceSpec restored, BiConsumer<String, Risk> risks) {
+        checkRoutes(RouteExposure.opened(List.of(current), List.of(restored)), risks);
+    }
+
     /// @param opened the result of {@link RouteExposure#opened}
     public static void checkRoutes(List<String> opened, BiConsumer<String, Risk> risks) {
         if (!opened.isEmpty()) {

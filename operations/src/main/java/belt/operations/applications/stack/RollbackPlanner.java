@@ -127,8 +127,8 @@ public final class RollbackPlanner {
                 release.replacedBy(),
                 wanted.services().values().stream().flatMap(this::openedPorts).toList(),
                 RouteExposure.opened(
-                        live.of(stack).services().stream().map(ServiceSummary::spec),
-                        wanted.services().values().stream()),
+                        live.of(stack).services().stream().map(ServiceSummary::spec).toList(),
+                        List.copyOf(wanted.services().values())),
                 release.failed());
     }
 

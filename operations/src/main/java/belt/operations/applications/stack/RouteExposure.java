@@ -4,30 +4,54 @@ import belt.model.ServiceSpec;
 import belt.model.route.Protection;
 import belt.model.route.Route;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /// Finds the addresses whose `basic_auth` or `allow` protection a change of routes weakens.
 public final class RouteExposure {
+    private record Place(String host, String path) {}
+
     private RouteExposure() {}
 
     /// The hosts and paths that the restored services may serve to more clients. Empty unless a current route is protected.
-    public static List<String> opened(Stream<ServiceSpec> current, Stream<ServiceSpec> restored) {
-        return opened(routes(current), routes(restored));
+    public static List<String> opened(List<ServiceSpec> current, List<ServiceSpec> restored) {
+        var opened = new TreeSet<>(weakened(routes(current.stream()), routes(restored.stream())));
+        // A protected service can also reappear under an address that another service now serves
+        // publicly.
+        for (ServiceSpec service : restored) {
+            opened.addAll(
+                    weakened(
+                            routes(
+                                    current.stream()
+                                            .filter(each -> each.name().equals(service.name()))),
+                            routes(Stream.of(service))));
+        }
+        return List.copyOf(opened);
     }
 
-    static List<String> opened(List<Route> current, List<Route> restored) {
-        if (current.stream().noneMatch(Route::isProtected)) {
+    static List<String> weakened(List<Route> current, List<Route> restored) {
+        List<Route> guarded = current.stream().filter(Route::isProtected).toList();
+        if (guarded.isEmpty()) {
             return List.of();
         }
-        return Stream.concat(current.stream(), restored.stream())
+        var places = new HashSet<Place>();
+        current.forEach(route -> places.add(new Place(route.host(), route.path())));
+        for (Route route : restored) {
+            places.add(new Place(route.host(), route.path()));
+            // An exact host takes the protected paths of a wildcard.
+            guarded.stream()
+                    .filter(each -> each.matchesHost(route.host()))
+                    .forEach(each -> places.add(new Place(route.host(), each.path())));
+        }
+        return places.stream()
                 .filter(place ->
                         findServing(restored, place)
                                 .filter(after -> admitsMore(after, findServing(current, place)))
                                 .isPresent())
-                .map(Route::place)
-                .distinct()
+                .map(place -> place.host() + place.path())
                 .sorted()
                 .toList();
     }
@@ -38,8 +62,8 @@ public final class RouteExposure {
                 .toList();
     }
 
-    /// The route that forwards requests for the host and path of `place` to a service.
-    private static Optional<Route> findServing(List<Route> routes, Route place) {
+    /// The route that forwards requests for this host and path to a service.
+    private static Optional<Route> findServing(List<Route> routes, Place place) {
         return routes.stream()
                 .filter(route -> route.matchesHost(place.host()))
                 .filter(route ->

@@ -40,6 +40,7 @@ class RouteExposureTest {
                     a.test/ + a.test/x basic_auth=s     | a.test/                              | a.test/x
                     a.test/ basic_auth=s                | a.test/ basic_auth=s + a.test/x      | a.test/x
                     *.a.test/ + b.a.test/ basic_auth=s  | *.a.test/                            | b.a.test/
+                    *.a.test/ + *.a.test/x basic_auth=s | b.a.test/                            | b.a.test/x
                     a.test/ basic_auth=s                | b.test/                              | b.test/
                     a.test/ basic_auth=s                | a.test/ basic_auth=t                 | ''
                     a.test/ allow=10.0.0.1,10.0.0.2     | a.test/ allow=10.0.0.2               | ''
@@ -50,7 +51,7 @@ class RouteExposureTest {
                     a.test/                             | a.test/ + b.test/                    | ''
                     """)
     void namesWhatLosesProtection(String current, String restored, String opened) {
-        assertThat(String.join(" ", RouteExposure.opened(routes(current), routes(restored))))
+        assertThat(String.join(" ", RouteExposure.weakened(routes(current), routes(restored))))
                 .isEqualTo(opened);
     }
 }
