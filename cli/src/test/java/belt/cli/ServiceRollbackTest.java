@@ -170,6 +170,44 @@ class ServiceRollbackTest {
         assertThat(run.err).contains("more clients access to a.test/admin");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {ROLLBACK, "compose rollback -d", "undo -d", "undo --only"})
+    void asksBeforeAProtectedPathFallsToAnotherProject(String command) throws IOException {
+        Files.writeString(
+                folder.resolve("site.yaml"),
+                """
+                name: site
+                services:
+                  web: {image: belt.internal/web:1, x-belt: {routes: [{host: a.test, https: false}]}}
+                """);
+        belt(0, "compose -f site.yaml up -d");
+        deploy(1, "");
+        ServiceSpec restricted =
+                deploy(
+                        1,
+                        "x-belt: {routes: [{host: a.test, path: /admin, https: false, allow: [10.0.0.1]}]}");
+
+        belt(10, command + " -y");
+        assertThat(run.err).contains("more clients access to a.test/admin");
+        assertThat(web().spec()).isEqualTo(restricted);
+
+        belt(0, command + " -y --accept-risk expose");
+        assertThat(web().spec().hasRoutes()).isFalse();
+    }
+
+    @Test
+    void asksBeforeUndoReopensAPort() throws IOException {
+        ServiceSpec open = deploy(1, "ports: ['9000:80']");
+        belt(0, "service update -y -d --publish-rm 80 shop_web");
+
+        belt(10, "undo -y");
+        assertThat(run.err).contains("9000:80/tcp of shop_web");
+        assertThat(web().spec().ports()).isEmpty();
+
+        belt(0, "undo -y --accept-risk expose");
+        assertThat(web().spec().ports()).isEqualTo(open.ports());
+    }
+
     @Test
     void suggestsTheFullNameOfAComposeService() throws IOException {
         deploy(1, "");

@@ -3,6 +3,7 @@ package belt.cli.command.history;
 import belt.cli.command.Call;
 import belt.cli.command.Command;
 import belt.cli.command.Execution;
+import belt.cli.command.ExposureGuard;
 import belt.cli.command.Opt;
 import belt.cli.command.RelocationGuard;
 import belt.cli.command.Spec;
@@ -20,7 +21,6 @@ import belt.model.ServiceSpec;
 import belt.operations.access.api.Apis;
 import belt.operations.applications.relocation.Forecast;
 import belt.operations.applications.relocation.Relocation;
-import belt.operations.applications.stack.RollbackChecks;
 import belt.operations.diagnosis.history.DeploymentUndo;
 import belt.operations.diagnosis.history.Undo;
 import belt.operations.diagnosis.history.UndoGuard;
@@ -80,7 +80,7 @@ final class UndoCommand implements Command {
                 .showing(call.out()::applied)
                 .guarded(guard::confirm)
                 .guarded(() -> confirmRisks(call, client, undo.entry()))
-                .guarded(() -> confirmRoutes(call, undo.entry()))
+                .guarded(() -> confirmExposure(call, client, undo.entry()))
                 .asking(
                         "Undo change %d, '%s' by %s?"
                                 .formatted(
@@ -95,13 +95,9 @@ final class UndoCommand implements Command {
                 });
     }
 
-    private static void confirmRoutes(Call call, HistoryEntry entry) {
+    private static void confirmExposure(Call call, ClusterClient client, HistoryEntry entry) {
         if (entry.edit() instanceof Edit.OfService edit) {
-            ServiceSpec before = edit.before();
-            ServiceSpec after = edit.after();
-            if (before != null && after != null) {
-                RollbackChecks.checkRoutes(after, before, call.risks()::accept);
-            }
+            ExposureGuard.confirm(call, client, edit.after(), edit.before());
         }
     }
 

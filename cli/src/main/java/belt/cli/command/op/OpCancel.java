@@ -3,6 +3,7 @@ package belt.cli.command.op;
 import belt.cli.command.Call;
 import belt.cli.command.Command;
 import belt.cli.command.Execution;
+import belt.cli.command.ExposureGuard;
 import belt.cli.command.Spec;
 import belt.cli.output.Result;
 import belt.client.ClusterClient;
@@ -10,7 +11,6 @@ import belt.client.ServiceSummary;
 import belt.core.BeltException;
 import belt.operations.access.api.Apis;
 import belt.operations.applications.service.TaskLimit;
-import belt.operations.applications.stack.RollbackChecks;
 import belt.operations.membership.MembershipWiring;
 import belt.operations.membership.tracking.ClusterOperation;
 import belt.operations.membership.tracking.OperationProblem;
@@ -65,7 +65,7 @@ final class OpCancel implements Command {
             Optional<ServiceSummary> service = client.services().find(serviceOf(operation));
             service.flatMap(ServiceSummary::previousSpec)
                     .ifPresent(spec -> TaskLimit.check(client, List.of(spec)));
-            service.ifPresent(seen -> confirmRoutes(call, seen));
+            service.ifPresent(seen -> confirmExposure(call, client, seen));
         }
         return Execution.of(call, planned(operation))
                 .run(() -> {
@@ -82,7 +82,7 @@ final class OpCancel implements Command {
             call.prompt().confirm("Roll back the update of " + service + "?");
             ClusterClient client = apis.manager().client();
             ServiceSummary seen = client.services().require(service);
-            confirmRoutes(call, seen);
+            confirmExposure(call, client, seen);
             client.services().rollback(seen);
             call.out().next("belt op attach " + operation.id());
         } else if (operation.state().active()) {
@@ -101,10 +101,10 @@ final class OpCancel implements Command {
         }
     }
 
-    private static void confirmRoutes(Call call, ServiceSummary service) {
+    private static void confirmExposure(Call call, ClusterClient client, ServiceSummary service) {
         service.previousSpec()
-                .ifPresent(previous ->
-                        RollbackChecks.checkRoutes(service.spec(), previous, call.risks()::accept));
+                .ifPresent(
+                        previous -> ExposureGuard.confirm(call, client, service.spec(), previous));
     }
 
     private static PlannedChange planned(ClusterOperation operation) {

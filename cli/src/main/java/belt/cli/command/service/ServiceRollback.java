@@ -70,7 +70,10 @@ final class ServiceRollback implements Command {
                             RollbackChecks.checkService(client, seen.spec(), restored, risks);
                             // Docker has no protected routes, so this check stops any service.
                             RollbackChecks.checkRoutes(
-                                    seen.spec(), restored, call.risks()::acceptByName);
+                                    client,
+                                    List.of(seen.spec()),
+                                    List.of(restored),
+                                    call.risks()::acceptByName);
                             explainScope(call, seen);
                         },
                         () -> client.services().rollback(seen));

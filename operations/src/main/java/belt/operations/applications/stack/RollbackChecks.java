@@ -3,6 +3,7 @@ package belt.operations.applications.stack;
 import belt.client.ClientProblem;
 import belt.client.ClusterClient;
 import belt.client.PublishedPort;
+import belt.client.ServiceSummary;
 import belt.client.image.ClusterImageSummary;
 import belt.core.BeltException;
 import belt.model.ServiceSpec;
@@ -48,6 +49,12 @@ public final class RollbackChecks {
         }
         DataChanges.describe(manager, DataChange.between(current, restored))
                 .ifPresent(text -> risks.accept(text, Risk.DATA_LOSS));
+        checkPorts(current, restored, risks);
+    }
+
+    /// Checks the ports of one service that returns to an earlier spec.
+    public static void checkPorts(
+            ServiceSpec current, ServiceSpec restored, BiConsumer<String, Risk> risks) {
         checkPorts(openedPorts(current, restored).toList(), risks);
     }
 
@@ -59,10 +66,17 @@ public final class RollbackChecks {
         }
     }
 
-    /// Checks the routes of one service that returns to an earlier spec.
+    /// Checks the cluster's routes for a change that replaces `current` with `restored`.
     public static void checkRoutes(
-            ServiceSpec current, ServiceSpec restored, BiConsumer<String, Risk> risks) {
-        checkRoutes(RouteExposure.opened(List.of(current), List.of(restored)), risks);
+            ClusterClient manager,
+            List<ServiceSpec> current,
+            List<ServiceSpec> restored,
+            BiConsumer<String, Risk> risks) {
+        if (Stream.concat(current.stream(), restored.stream()).anyMatch(ServiceSpec::hasRoutes)) {
+            Stream<ServiceSpec> cluster =
+                    manager.services().list().stream().map(ServiceSummary::spec);
+            checkRoutes(RouteExposure.opened(current, restored, cluster), risks);
+        }
     }
 
     /// @param opened the result of {@link RouteExposure#opened}

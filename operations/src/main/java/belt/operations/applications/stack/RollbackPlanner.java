@@ -128,7 +128,8 @@ public final class RollbackPlanner {
                 wanted.services().values().stream().flatMap(this::openedPorts).toList(),
                 RouteExposure.opened(
                         live.of(stack).services().stream().map(ServiceSummary::spec).toList(),
-                        List.copyOf(wanted.services().values())),
+                        List.copyOf(wanted.services().values()),
+                        live.services().stream().map(ServiceSummary::spec)),
                 release.failed());
     }
 

@@ -51,7 +51,37 @@ class RouteExposureTest {
                     a.test/                             | a.test/ + b.test/                    | ''
                     """)
     void namesWhatLosesProtection(String current, String restored, String opened) {
-        assertThat(String.join(" ", RouteExposure.weakened(routes(current), routes(restored))))
+        assertThat(
+                        String.join(
+                                " ",
+                                RouteExposure.weakened(
+                                        routes(current), routes(restored), List.of())))
                 .isEqualTo(opened);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    a.test/x basic_auth=s | ''               | a.test/                   | a.test/x
+                    b.a.test/ allow=::1   | ''               | *.a.test/                 | b.a.test/
+                    ''                    | a.test/x         | a.test/ basic_auth=s      | a.test/x
+                    ''                    | b.a.test/        | *.a.test/x basic_auth=s   | b.a.test/x
+                    ''                    | a.test/x.json    | a.test/x basic_auth=s     | a.test/x.json
+                    ''                    | a.test/X/y       | a.test/x basic_auth=s     | a.test/X/y
+                    ''                    | a.test/index.php | a.test/admin basic_auth=s | a.test/index.php/admin
+                    ''                    | a.test/X         | a.test/x basic_auth=s     | ''
+                    ''                    | a.test/xy        | a.test/x basic_auth=s     | ''
+                    ''                    | a.test/          | a.test/x basic_auth=s     | ''
+                    a.test/               | b.test/          | c.test/ basic_auth=s      | ''
+                    a.test/x              | a.test/x         | a.test/ basic_auth=s      | ''
+                    a.test/x basic_auth=s | ''               | a.test/ basic_auth=t      | ''
+                    """)
+    void considersTheRoutesOfOtherServices(
+            String current, String restored, String others, String opened) {
+        List<String> found =
+                RouteExposure.weakened(routes(current), routes(restored), routes(others));
+        assertThat(String.join(" ", found)).isEqualTo(opened);
     }
 }

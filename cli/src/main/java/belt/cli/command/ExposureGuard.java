@@ -1,0 +1,37 @@
+package belt.cli.command;
+
+import belt.client.ClusterClient;
+import belt.model.Dialect;
+import belt.model.ServiceSpec;
+import belt.operations.applications.stack.RollbackChecks;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// Asks before `belt undo` or `belt op cancel` makes a service reachable by more clients.
+public final class ExposureGuard {
+    private ExposureGuard() {}
+
+    /// As in `belt service rollback`, a reopened port needs consent only in a Compose project.
+    ///
+    /// @param current null if the service is recreated
+    /// @param restored null if the service is removed
+    public static void confirm(
+            Call call,
+            ClusterClient client,
+            @Nullable ServiceSpec current,
+            @Nullable ServiceSpec restored) {
+        if (current != null && restored != null) {
+            RollbackChecks.checkPorts(
+                    current,
+                    restored,
+                    current.dialect() == Dialect.COMPOSE
+                            ? call.risks()::accept
+                            : (text, _) -> call.out().warn(text));
+        }
+        RollbackChecks.checkRoutes(
+                client,
+                Stream.ofNullable(current).toList(),
+                Stream.ofNullable(restored).toList(),
+                call.risks()::accept);
+    }
+}
