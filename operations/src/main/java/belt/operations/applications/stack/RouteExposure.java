@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /// Finds the addresses whose `basic_auth` or `allow` protection a change of routes weakens.
@@ -30,59 +31,84 @@ final class RouteExposure {
     /// @param cluster all services; those that do not change can share a host with those that do
     static List<String> opened(
             List<ServiceSpec> current, List<ServiceSpec> restored, Stream<ServiceSpec> cluster) {
-        List<Route> before = routes(current.stream());
-        List<Route> after = routes(restored.stream());
         List<String> names = current.stream().map(ServiceSpec::name).toList();
         List<Route> others = routes(cluster.filter(spec -> !names.contains(spec.name())));
-        var opened = new TreeSet<>(weakened(before, after, others));
-        // A protected service can also reappear under an address that another service now serves
-        // publicly.
-        opened.addAll(weakened(before, after, List.of()));
+        var opened =
+                new TreeSet<>(
+                        weakened(routes(current.stream()), routes(restored.stream()), others));
+        List<String> kept = restored.stream().map(ServiceSpec::name).toList();
         for (ServiceSpec service : restored) {
-            Stream<ServiceSpec> same =
-                    current.stream().filter(each -> each.name().equals(service.name()));
-            opened.addAll(weakened(routes(same), routes(Stream.of(service)), List.of()));
+            // A service that is recreated may be the former name of one that is removed.
+            Predicate<String> isSame =
+                    names.contains(service.name())
+                            ? service.name()::equals
+                            : name -> !kept.contains(name);
+            Stream<ServiceSpec> same = current.stream().filter(each -> isSame.test(each.name()));
+            opened.addAll(bypasses(routes(same), routes(Stream.of(service))));
         }
         return List.copyOf(opened);
     }
 
-    /// @param unchanged the routes that exist both before and after the change
-    static List<String> weakened(List<Route> current, List<Route> restored, List<Route> unchanged) {
-        List<Route> changed = concat(current, restored);
-        List<Route> neighbors =
-                unchanged.stream()
-                        .filter(other -> changed.stream().anyMatch(each -> shareHost(each, other)))
-                        .toList();
-        List<Route> before = concat(current, neighbors);
-        List<Route> after = concat(restored, neighbors);
-        List<Route> guarded = before.stream().filter(Route::isProtected).toList();
+    /// The restored routes of one service that give a new and less protected way to it.
+    static List<String> bypasses(List<Route> current, List<Route> restored) {
+        List<Route> guarded = current.stream().filter(Route::isProtected).toList();
         if (guarded.isEmpty()) {
             return List.of();
         }
+        return restored.stream()
+                .filter(route -> route.redirect().isEmpty())
+                .filter(route -> guarded.stream().allMatch(each -> admitsMore(each, route)))
+                .filter(route -> isNewWay(route, current, guarded))
+                .map(route -> route.host() + route.path())
+                .toList();
+    }
+
+    /// Whether the route has a new address, or switches to a port that a protected route uses.
+    private static boolean isNewWay(Route route, List<Route> current, List<Route> guarded) {
+        boolean toGuardedPort = guarded.stream().anyMatch(each -> each.port() == route.port());
+        return findServing(current, new Place(route.host(), route.path()))
+                .map(was -> toGuardedPort && was.port() != route.port())
+                .orElse(true);
+    }
+
+    /// The addresses that a protected route serves now, and a less protected one afterward.
+    ///
+    /// @param unchanged the routes that exist both before and after the change
+    static List<String> weakened(List<Route> current, List<Route> restored, List<Route> unchanged) {
+        List<Route> before = concat(current, unchanged);
+        List<Route> after = concat(restored, unchanged);
+        var common = new HashSet<>(current);
+        common.retainAll(new HashSet<>(restored));
+        List<Route> changed =
+                concat(current, restored).stream().filter(each -> !common.contains(each)).toList();
         var places = new HashSet<Place>();
-        before.forEach(route -> places.add(new Place(route.host(), route.path())));
-        for (Route route : after) {
-            places.add(new Place(route.host(), route.path()));
-            // An exact host takes the protected paths of a wildcard, and a route to the front
-            // controller takes those below it.
-            String prefix = route.path().startsWith(FRONT_CONTROLLER) ? FRONT_CONTROLLER : "";
-            guarded.stream()
-                    .filter(each -> each.matchesHost(route.host()))
-                    .forEach(each -> places.add(new Place(route.host(), prefix + each.path())));
+        for (Route guarded : before) {
+            if (guarded.isProtected()
+                    && changed.stream().anyMatch(each -> shareHost(each, guarded))) {
+                after.stream()
+                        .filter(route -> shareHost(route, guarded))
+                        .flatMap(route -> overlaps(guarded, route))
+                        .forEach(places::add);
+            }
         }
-        // An address that is not served yet may lead to the application behind a protected one.
-        boolean hasProtected = current.stream().anyMatch(Route::isProtected);
         return places.stream()
                 .filter(place ->
-                        findServing(after, place)
-                                .filter(becomes ->
-                                        findServing(before, place)
-                                                .map(was -> admitsMore(was, becomes))
-                                                .orElse(hasProtected && !becomes.isProtected()))
+                        findServing(before, place)
+                                .flatMap(was ->
+                                        findServing(after, place)
+                                                .filter(becomes -> admitsMore(was, becomes)))
                                 .isPresent())
                 .map(place -> place.host() + place.path())
                 .sorted()
                 .toList();
+    }
+
+    /// The addresses at which a route could take requests from a protected route with a common host.
+    private static Stream<Place> overlaps(Route guarded, Route route) {
+        String host = guarded.isWildcard() ? route.host() : guarded.host();
+        String prefix = route.path().startsWith(FRONT_CONTROLLER) ? FRONT_CONTROLLER : "";
+        return Stream.of(route.path(), guarded.path(), prefix + guarded.path())
+                .map(path -> new Place(host, path));
     }
 
     private static List<Route> routes(Stream<ServiceSpec> services) {

@@ -41,7 +41,6 @@ class RouteExposureTest {
                     a.test/ basic_auth=s                | a.test/ basic_auth=s + a.test/x      | a.test/x
                     *.a.test/ + b.a.test/ basic_auth=s  | *.a.test/                            | b.a.test/
                     *.a.test/ + *.a.test/x basic_auth=s | b.a.test/                            | b.a.test/x
-                    a.test/ basic_auth=s                | b.test/                              | b.test/
                     a.test/ basic_auth=s                | a.test/ basic_auth=t                 | ''
                     a.test/ allow=10.0.0.1,10.0.0.2     | a.test/ allow=10.0.0.2               | ''
                     a.test/ basic_auth=s                | ''                                   | ''
@@ -66,6 +65,7 @@ class RouteExposureTest {
                     """
                     a.test/x basic_auth=s | ''               | a.test/                   | a.test/x
                     b.a.test/ allow=::1   | ''               | *.a.test/                 | b.a.test/
+                    b.a.test/ allow=::1   | ''               | *.a.test/x                | b.a.test/x
                     ''                    | a.test/x         | a.test/ basic_auth=s      | a.test/x
                     ''                    | b.a.test/        | *.a.test/x basic_auth=s   | b.a.test/x
                     ''                    | a.test/x.json    | a.test/x basic_auth=s     | a.test/x.json
@@ -83,5 +83,26 @@ class RouteExposureTest {
         List<String> found =
                 RouteExposure.weakened(routes(current), routes(restored), routes(others));
         assertThat(String.join(" ", found)).isEqualTo(opened);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    a.test/ basic_auth=s                          | b.test/                               | b.test/
+                    a.test/ allow=10.0.0.1                        | b.test/ allow=10.0.0.0/8              | b.test/
+                    a.test/ port=80 + b.test/ port=90 allow=::1   | a.test/ port=80 + a.test/x port=90    | a.test/x
+                    a.test/ port=80 + b.test/ port=90 allow=::1   | a.test/ port=90                       | a.test/
+                    a.test/ redirect=b.test + b.test/ allow=::1   | a.test/                               | a.test/
+                    a.test/ port=80 + b.test/ port=90 allow=::1   | a.test/ port=81                       | ''
+                    a.test/ + a.test/x basic_auth=s               | a.test/ + a.test/y basic_auth=s       | ''
+                    a.test/ + a.test/x basic_auth=s               | a.test/ + a.test/y                    | ''
+                    a.test/ basic_auth=s                          | b.test/ redirect=a.test               | ''
+                    a.test/                                       | b.test/                               | ''
+                    """)
+    void namesNewWaysToAProtectedService(String current, String restored, String opened) {
+        assertThat(String.join(" ", RouteExposure.bypasses(routes(current), routes(restored))))
+                .isEqualTo(opened);
     }
 }
