@@ -4,7 +4,7 @@ import belt.client.ClusterClient;
 import belt.model.Dialect;
 import belt.model.ServiceSpec;
 import belt.operations.applications.stack.RollbackChecks;
-import java.util.stream.Stream;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// Asks before `belt undo` or `belt op cancel` makes a service reachable by more clients.
@@ -30,8 +30,8 @@ public final class ExposureGuard {
         }
         RollbackChecks.checkRoutes(
                 client,
-                Stream.ofNullable(current).toList(),
-                Stream.ofNullable(restored).toList(),
+                current == null ? List.of() : List.of(current),
+                restored == null ? List.of() : List.of(restored),
                 call.risks()::accept);
     }
 }
