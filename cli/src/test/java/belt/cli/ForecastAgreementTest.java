@@ -197,11 +197,11 @@ class ForecastAgreementTest {
                                         task.withReservations(Resources.NONE.withNanoCpus(CPU))),
                         service("port")
                                 .withPorts(List.of(PublishedPort.parse("80:80@host").config())),
+                        // No port number: the nodes share this host's loopback address, and a
+                        // task that cannot bind its port keeps restarting during the forecast.
                         service("private")
                                 .withPrivatePorts(
-                                        List.of(
-                                                new PrivatePort(
-                                                        "127.0.0.1", 81, 80, Protocol.TCP))),
+                                        List.of(new PrivatePort("127.0.0.1", 0, 80, Protocol.TCP))),
                         attached("plain"),
                         attached("sealed"),
                         service("any"))
