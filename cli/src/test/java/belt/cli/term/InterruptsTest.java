@@ -42,10 +42,12 @@ class InterruptsTest {
             assertThat(scope.requested()).isFalse();
             String pid = Long.toString(ProcessHandle.current().pid());
             new ProcessBuilder("sh", "-c", "kill -TERM " + pid).start().waitFor();
-            assertThat(
-                            Deadline.in(Duration.ofSeconds(30))
-                                    .await(Duration.ofMillis(5), scope::requested))
+            // The handler's thread records the signal first, and then prints the message.
+            Deadline.Condition announced =
+                    () -> err.toString(StandardCharsets.UTF_8).contains("exit immediately");
+            assertThat(Deadline.in(Duration.ofSeconds(30)).await(Duration.ofMillis(5), announced))
                     .isTrue();
+            assertThat(scope.requested()).isTrue();
             assertThatThrownBy(scope::check).isInstanceOf(InterruptedException.class);
         }
         assertThat(interrupts.exitCode()).isEqualTo(143);
