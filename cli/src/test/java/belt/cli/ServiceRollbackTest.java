@@ -195,6 +195,64 @@ class ServiceRollbackTest {
         assertThat(web().spec().hasRoutes()).isFalse();
     }
 
+    /// Writes a project in which `web` serves a.test, and `owner` serves a.test/admin to one address.
+    private void writeAdminProject(String owner, String siteProtection) throws IOException {
+        Files.writeString(
+                folder.resolve("compose.yaml"),
+                """
+                name: shop
+                services:
+                  web: {image: belt.internal/web:1, x-belt: {routes: [{host: a.test, https: false%s}]}}
+                  %s:
+                    image: belt.internal/web:1
+                    x-belt: {routes: [{host: a.test, path: /admin, https: false, allow: [10.0.0.1]}]}
+                """
+                        .formatted(siteProtection, owner));
+    }
+
+    private List<String> services() {
+        return world.served().nodes().api().services().list().stream()
+                .map(ServiceSummary::name)
+                .filter(name -> name.startsWith("shop_"))
+                .toList();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"compose up -d --remove-orphans", "stack deploy -d --prune shop"})
+    void asksBeforeAMovingRouteLeavesItsPathToAPublicRoute(String deployment) throws IOException {
+        String question = "a less protected route will serve a.test/admin until";
+        writeAdminProject("old", "");
+        belt(0, deployment);
+        writeAdminProject("new", "");
+
+        belt(0, deployment + " --plan");
+        assertThat(run.err).contains(question);
+        belt(10, deployment + " -y");
+        assertThat(run.err).contains(question, "expose");
+        assertThat(services()).containsExactlyInAnyOrder("shop_web", "shop_old");
+        belt(0, deployment + " -y --accept-risk expose");
+        assertThat(services()).containsExactlyInAnyOrder("shop_web", "shop_new");
+
+        belt(10, "stack rollback -d -y shop");
+        assertThat(run.err).contains(question);
+        assertThat(services()).containsExactlyInAnyOrder("shop_web", "shop_new");
+    }
+
+    @Test
+    void movesARouteWithoutAskingWhileTheShorterRouteIsProtected() throws IOException {
+        String protection = ", allow: [10.0.0.1]";
+        String deployment = "compose up -d -y --remove-orphans";
+        writeAdminProject("old", "");
+        belt(0, deployment);
+        writeAdminProject("old", protection);
+        belt(0, deployment);
+        writeAdminProject("new", protection);
+        belt(0, deployment);
+        writeAdminProject("new", "");
+        belt(0, deployment);
+        assertThat(services()).containsExactlyInAnyOrder("shop_web", "shop_new");
+    }
+
     @Test
     void asksBeforeUndoReopensAPort() throws IOException {
         ServiceSpec open = deploy(1, "ports: ['9000:80']");

@@ -75,7 +75,7 @@ public final class DeployRun {
                         .binding(plan.inputs())
                         .summarizing()
                         .checking(deployment::prepare)
-                        .guarded(() -> deployment.confirmDataChanges(call.risks()))
+                        .guarded(() -> deployment.confirmRisks(call.risks()))
                         .guarded(guard, RelocationGuard::confirmUpdate)
                         .guarded(() -> ports.confirm(call.risks(), this::askToOpen));
         Optional<Adoption> adoption = Adoption.findIn(plan);

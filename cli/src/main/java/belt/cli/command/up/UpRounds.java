@@ -243,7 +243,7 @@ final class UpRounds {
                     }
                 })
                 .checking(deployment::prepare)
-                .guarded(() -> deployment.confirmDataChanges(call.risks()))
+                .guarded(() -> deployment.confirmRisks(call.risks()))
                 .guarded(
                         new RelocationGuard(call, plan.risks().relocation()),
                         RelocationGuard::confirm)

@@ -71,6 +71,7 @@ public final class Deployer {
             throws InterruptedException {
         var all = new StackPlan("", plans.stream().flatMap(plan -> plan.steps().stream()).toList());
         Adoption.findIn(all).ifPresent(adoption -> adoption.requireWhole(all));
+        List<String> brieflyOpened = List.of();
         if (nodes.exist()) {
             ClusterClient manager = apis.recentManager();
             checkRole(manager, all);
@@ -81,12 +82,13 @@ public final class Deployer {
                                 budget -> all.reserveTasks(budget.withAddedNodes(nodes.joining())));
             }
             all.checkWriters(manager, out, defined);
+            brieflyOpened = all.brieflyOpenedRoutes(manager);
             if (!nodes.change()) {
                 all.requireCapableManagers(manager);
                 builds.check(all.builds());
             }
         }
-        return new Deployment(plans, runs.get(), nodes, adopter);
+        return new Deployment(plans, runs.get(), nodes, adopter, brieflyOpened);
     }
 
     /// Any role may preview a deployment, so a dry run only warns.

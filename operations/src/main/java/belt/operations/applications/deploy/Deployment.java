@@ -18,9 +18,16 @@ public final class Deployment {
     private final StackRun run;
     private final Supplier<Adopter> adopter;
     private final Deployer.Nodes nodes;
+    private final List<String> brieflyOpened;
 
+    /// @param brieflyOpened the result of {@link StackPlan#brieflyOpenedRoutes}
     Deployment(
-            List<StackPlan> plans, StackRun run, Deployer.Nodes nodes, Supplier<Adopter> adopter) {
+            List<StackPlan> plans,
+            StackRun run,
+            Deployer.Nodes nodes,
+            Supplier<Adopter> adopter,
+            List<String> brieflyOpened) {
+        this.brieflyOpened = brieflyOpened;
         this.adopter = adopter;
         this.plans = List.copyOf(plans);
         this.run = run;
@@ -39,8 +46,15 @@ public final class Deployment {
         }
     }
 
-    /// Asks for the risk `data-loss` if a service would see other data than before. Call this after {@link #prepare}.
-    public void confirmDataChanges(Risks risks) throws InterruptedException {
+    /// Asks for the risk `data-loss` if a service would see other data than before, and for `expose` if a protected route would be open
+    /// while it moves. Call this after {@link #prepare}.
+    public void confirmRisks(Risks risks) throws InterruptedException {
+        if (!brieflyOpened.isEmpty()) {
+            risks.acceptByName(
+                    "a less protected route will serve %s until the route's new service is deployed"
+                            .formatted(Risks.named(brieflyOpened)),
+                    Risk.EXPOSE);
+        }
         if (nodes.exist()) {
             run.confirmDataChanges(plans, change -> risks.acceptByName(change, Risk.DATA_LOSS));
         }

@@ -4,7 +4,9 @@ import belt.model.ServiceSpec;
 import belt.model.route.Protection;
 import belt.model.route.Route;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -17,12 +19,17 @@ import java.util.stream.Stream;
 /// It selects the route for an address as the proxy does; see `RouteTable` and `ProtectedPaths` in the control module.
 final class RouteExposure {
     private static final String FRONT_CONTROLLER = "/index.php";
+    private static final String FORMAT_SUFFIX = ".json";
     private static final Comparator<Route> PRECEDENCE =
             Comparator.comparing((Route route) -> !route.isWildcard())
                     .thenComparing(Route::path, String.CASE_INSENSITIVE_ORDER)
                     .thenComparing(Route::path);
 
-    private record Place(String host, String path) {}
+    private record Place(String host, String path) {
+        String address() {
+            return host + path;
+        }
+    }
 
     private RouteExposure() {}
 
@@ -49,6 +56,29 @@ final class RouteExposure {
         return List.copyOf(opened);
     }
 
+    /// The addresses that are less protected after one of the steps than before the first and after the last.
+    ///
+    /// A place belongs to one service at a time, so a route that moves is missing for a while, and a shorter route receives its requests.
+    static List<String> openedBetween(List<StackStep> steps, Stream<ServiceSpec> cluster) {
+        var services = new HashMap<String, ServiceSpec>();
+        cluster.forEach(spec -> services.put(spec.name(), spec));
+        List<Route> first = routes(services.values().stream());
+        var states = new LinkedHashSet<List<Route>>();
+        for (StackStep step : steps) {
+            step.deployed().ifPresent(spec -> services.put(spec.name(), spec));
+            if (step instanceof ServiceStep.RemoveService removal) {
+                services.remove(removal.name());
+            }
+            states.add(routes(services.values().stream()));
+        }
+        List<Route> last = routes(services.values().stream());
+        return addresses(
+                states.stream()
+                        .flatMap(state ->
+                                weakenedPlaces(first, state, List.of())
+                                        .filter(place -> admitsMore(last, state, place))));
+    }
+
     /// The restored routes of one service that give a new and less protected way to it.
     static List<String> bypasses(List<Route> current, List<Route> restored) {
         List<Route> guarded = current.stream().filter(Route::isProtected).toList();
@@ -57,10 +87,17 @@ final class RouteExposure {
         }
         return restored.stream()
                 .filter(route -> route.redirect().isEmpty())
-                .filter(route -> guarded.stream().allMatch(each -> admitsMore(each, route)))
+                .filter(route -> guardsOf(route, guarded).allMatch(each -> admitsMore(each, route)))
                 .filter(route -> isNewWay(route, current, guarded))
                 .map(route -> route.host() + route.path())
                 .toList();
+    }
+
+    /// The protected routes to the same port, or all of them if that port has none.
+    private static Stream<Route> guardsOf(Route route, List<Route> guarded) {
+        List<Route> samePort =
+                guarded.stream().filter(each -> each.port() == route.port()).toList();
+        return (samePort.isEmpty() ? guarded : samePort).stream();
     }
 
     /// Whether the route has a new address, or switches to a port that a protected route uses.
@@ -75,6 +112,11 @@ final class RouteExposure {
     ///
     /// @param unchanged the routes that exist both before and after the change
     static List<String> weakened(List<Route> current, List<Route> restored, List<Route> unchanged) {
+        return addresses(weakenedPlaces(current, restored, unchanged));
+    }
+
+    private static Stream<Place> weakenedPlaces(
+            List<Route> current, List<Route> restored, List<Route> unchanged) {
         List<Route> before = concat(current, unchanged);
         List<Route> after = concat(restored, unchanged);
         var common = new HashSet<>(current);
@@ -91,23 +133,22 @@ final class RouteExposure {
                         .forEach(places::add);
             }
         }
-        return places.stream()
-                .filter(place ->
-                        findServing(before, place)
-                                .flatMap(was ->
-                                        findServing(after, place)
-                                                .filter(becomes -> admitsMore(was, becomes)))
-                                .isPresent())
-                .map(place -> place.host() + place.path())
-                .sorted()
-                .toList();
+        return places.stream().filter(place -> admitsMore(before, after, place));
+    }
+
+    /// Omits the spelling with a format suffix if the plain address is listed.
+    private static List<String> addresses(Stream<Place> places) {
+        var all = new TreeSet<>(places.map(Place::address).toList());
+        all.stream().map(address -> address + FORMAT_SUFFIX).toList().forEach(all::remove);
+        return List.copyOf(all);
     }
 
     /// The addresses at which a route could take requests from a protected route with a common host.
     private static Stream<Place> overlaps(Route guarded, Route route) {
         String host = guarded.isWildcard() ? route.host() : guarded.host();
         String prefix = route.path().startsWith(FRONT_CONTROLLER) ? FRONT_CONTROLLER : "";
-        return Stream.of(route.path(), guarded.path(), prefix + guarded.path())
+        String suffixed = guarded.path().equals("/") ? "/" : guarded.path() + FORMAT_SUFFIX;
+        return Stream.of(route.path(), guarded.path(), prefix + guarded.path(), suffixed)
                 .map(path -> new Place(host, path));
     }
 
@@ -146,6 +187,13 @@ final class RouteExposure {
                         .anyMatch(each ->
                                 requested.startsWith(each + "/")
                                         || requested.startsWith(each + "."));
+    }
+
+    private static boolean admitsMore(List<Route> before, List<Route> after, Place place) {
+        return findServing(before, place)
+                .flatMap(was ->
+                        findServing(after, place).filter(becomes -> admitsMore(was, becomes)))
+                .isPresent();
     }
 
     private static boolean admitsMore(Route before, Route after) {

@@ -7,6 +7,7 @@ import belt.core.StackLabel;
 import belt.model.ServiceSpec;
 import belt.model.ServiceVolumes;
 import belt.model.TaskBudget;
+import belt.model.route.Route;
 import belt.operations.access.api.Apis;
 import belt.operations.applications.image.ServiceBuild;
 import belt.operations.applications.relocation.Forecast;
@@ -177,6 +178,14 @@ public record StackPlan(String stack, List<StackStep> steps) implements Plan<Sta
         var stopped = new HashSet<>(removed());
         steps.forEach(step -> stopped.addAll(step.stoppedContainers()));
         new ForeignWriters(manager, out).check(services().toList(), defined, stopped);
+    }
+
+    /// The protected addresses that a less protected route serves while the steps run. Reads nothing unless a step deploys a protected route.
+    public List<String> brieflyOpenedRoutes(ClusterClient manager) {
+        return services().flatMap(spec -> spec.routes().stream()).anyMatch(Route::isProtected)
+                ? RouteExposure.openedBetween(
+                        steps, manager.services().list().stream().map(ServiceSummary::spec))
+                : List.of();
     }
 
     public boolean isRollback() {

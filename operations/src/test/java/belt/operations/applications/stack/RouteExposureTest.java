@@ -41,6 +41,7 @@ class RouteExposureTest {
                     a.test/ basic_auth=s                | a.test/ basic_auth=s + a.test/x      | a.test/x
                     *.a.test/ + b.a.test/ basic_auth=s  | *.a.test/                            | b.a.test/
                     *.a.test/ + *.a.test/x basic_auth=s | b.a.test/                            | b.a.test/x
+                    a.test/ + a.test/x basic_auth=s     | a.test/ + a.test/x redirect=b.test   | a.test/x.json
                     a.test/ basic_auth=s                | a.test/ basic_auth=t                 | ''
                     a.test/ allow=10.0.0.1,10.0.0.2     | a.test/ allow=10.0.0.2               | ''
                     a.test/ basic_auth=s                | ''                                   | ''
@@ -95,6 +96,7 @@ class RouteExposureTest {
                     a.test/ port=80 + b.test/ port=90 allow=::1   | a.test/ port=80 + a.test/x port=90    | a.test/x
                     a.test/ port=80 + b.test/ port=90 allow=::1   | a.test/ port=90                       | a.test/
                     a.test/ redirect=b.test + b.test/ allow=::1   | a.test/                               | a.test/
+                    a.test/ port=80 allow=::1 + b.test/ port=90 basic_auth=s | c.test/ port=90 allow=::1  | c.test/
                     a.test/ port=80 + b.test/ port=90 allow=::1   | a.test/ port=81                       | ''
                     a.test/ + a.test/x basic_auth=s               | a.test/ + a.test/y basic_auth=s       | ''
                     a.test/ + a.test/x basic_auth=s               | a.test/ + a.test/y                    | ''
