@@ -137,7 +137,7 @@ record SiteCluster(CloudBed bed, Terminal sh) {
                     bed.hetzner().guests().stream()
                             .flatMap(each -> bed.findRoot(each.id()).stream())
                             .toList()) {
-                String body =
+                Command.Result response =
                         Command.of(
                                         "curl",
                                         "-sfG",
@@ -148,10 +148,10 @@ record SiteCluster(CloudBed bed, Terminal sh) {
                                         "--data-urlencode",
                                         "filters=" + filters,
                                         "http://localhost" + path)
-                                .run()
-                                .out();
-                if (!body.isEmpty()) {
-                    return body;
+                                .run();
+                // After a timeout, curl has printed only a part of the body.
+                if (response.succeeded()) {
+                    return response.out();
                 }
             }
         } catch (InterruptedException _) {
