@@ -239,6 +239,40 @@ class ServiceRollbackTest {
     }
 
     @Test
+    void asksIfOnlyTheFormerServiceOfARouteIsRemoved() throws IOException {
+        writeAdminProject("old", "");
+        belt(0, "compose up -d");
+        writeAdminProject("new", "");
+
+        belt(10, "compose up -d -y --remove-orphans web");
+        assertThat(run.err).contains("a less protected route will serve a.test/admin");
+        assertThat(services()).containsExactlyInAnyOrder("shop_web", "shop_old");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"staff, 0", "customers, 10"})
+    void aRouteMovesWithoutAskingOnlyBehindItsOwnPasswords(String sitePasswords, int exit)
+            throws IOException {
+        Files.writeString(folder.resolve("users"), "ada:$6$salt$" + "a".repeat(86) + "\n");
+        for (String owner : List.of("old", "new")) {
+            Files.writeString(
+                    folder.resolve("compose.yaml"),
+                    """
+                    name: shop
+                    secrets: {staff: {file: users}, customers: {file: users}}
+                    services:
+                      web: {image: belt.internal/web:1, x-belt: {routes: [{host: a.test, https: false, basic_auth: %s}]}}
+                      %s:
+                        image: belt.internal/web:1
+                        x-belt: {routes: [{host: a.test, path: /admin, https: false, basic_auth: staff}]}
+                    """
+                            .formatted(sitePasswords, owner));
+            belt(owner.equals("old") ? 0 : exit, "compose up -d -y --remove-orphans");
+        }
+        assertThat(services()).contains(exit == 0 ? "shop_new" : "shop_old");
+    }
+
+    @Test
     void movesARouteWithoutAskingWhileTheShorterRouteIsProtected() throws IOException {
         String protection = ", allow: [10.0.0.1]";
         String deployment = "compose up -d -y --remove-orphans";

@@ -203,6 +203,29 @@ class TeamAccessTest {
         assertThat(ocean.wall("belt.managers-demo").toString()).doesNotContain("0.0.0.0/0");
     }
 
+    @Test
+    void consentToAMovingRouteOpensNoPort() throws IOException {
+        Path file = folder.resolve("compose.yaml");
+        String project =
+                """
+                name: shop
+                services:
+                  db: {image: hello, ports: ["5432:5432"]}
+                  web: {image: hello, x-belt: {routes: [{host: a.test, https: false}]}}
+                  %s: {image: hello, x-belt: {routes: [{host: a.test, path: /admin, https: false, allow: [10.0.0.1]}]}}
+                """;
+        String deploy = "stack deploy -d -y --prune shop";
+        Files.writeString(file, project.formatted("old"));
+        belt(owner, 0, deploy);
+        Files.writeString(file, project.formatted("new"));
+        belt(owner, 10, deploy);
+
+        belt(owner, 0, deploy + " --accept-risk expose");
+        assertThat(ocean.wall("belt-demo")).noneMatch(rule -> rule.startsWith("tcp 5432 "));
+        belt(owner, 0, deploy + " --accept-risk expose");
+        assertThat(ocean.wall("belt-demo")).anyMatch(rule -> rule.startsWith("tcp 5432 "));
+    }
+
     private void moveOwner() throws IOException {
         belt(owner, 0, APPLY + "--admin-cidr 192.0.2.1");
         belt(owner, 0, "cluster update admin-cidr=");

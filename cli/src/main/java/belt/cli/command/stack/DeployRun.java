@@ -63,7 +63,11 @@ public final class DeployRun {
                 applications.deployer(logins).check(plan, stack.services().values());
         var guard = new RelocationGuard(call, plan.relocation(call.apis().recentManager()));
         // A plan in the first format lists no firewall changes, so it opens no ports.
-        boolean accepted = call.prompt().accepts(Risk.EXPOSE) && PlanReview.FORMAT.orElse(0L) != 1;
+        // Consent to a moving route must not open ports that were left closed.
+        boolean accepted =
+                call.prompt().accepts(Risk.EXPOSE)
+                        && PlanReview.FORMAT.orElse(0L) != 1
+                        && !deployment.opensRoutes();
         DeploymentPorts ports =
                 applications.deploymentPorts(
                         DeploymentPorts.Request.of(plan, stack.services().keySet(), accepted));

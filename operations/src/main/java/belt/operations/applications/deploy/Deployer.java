@@ -82,7 +82,7 @@ public final class Deployer {
                                 budget -> all.reserveTasks(budget.withAddedNodes(nodes.joining())));
             }
             all.checkWriters(manager, out, defined);
-            brieflyOpened = all.brieflyOpenedRoutes(manager);
+            brieflyOpened = all.brieflyOpenedRoutes(manager, defined);
             if (!nodes.change()) {
                 all.requireCapableManagers(manager);
                 builds.check(all.builds());

@@ -46,10 +46,15 @@ public final class Deployment {
         }
     }
 
+    /// Whether {@link #confirmRisks} asks for the risk `expose`.
+    public boolean opensRoutes() {
+        return !brieflyOpened.isEmpty();
+    }
+
     /// Asks for the risk `data-loss` if a service would see other data than before, and for `expose` if a protected route would be open
     /// while it moves. Call this after {@link #prepare}.
     public void confirmRisks(Risks risks) throws InterruptedException {
-        if (!brieflyOpened.isEmpty()) {
+        if (opensRoutes()) {
             risks.acceptByName(
                     "a less protected route will serve %s until the route's new service is deployed"
                             .formatted(Risks.named(brieflyOpened)),

@@ -3,6 +3,7 @@ package belt.operations.applications.stack;
 import belt.model.ServiceSpec;
 import belt.model.route.Protection;
 import belt.model.route.Route;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -11,6 +12,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -56,10 +58,13 @@ final class RouteExposure {
         return List.copyOf(opened);
     }
 
-    /// The addresses that are less protected after one of the steps than before the first and after the last.
+    /// The addresses that are less protected after one of the steps than both now and as defined.
     ///
     /// A place belongs to one service at a time, so a route that moves is missing for a while, and a shorter route receives its requests.
-    static List<String> openedBetween(List<StackStep> steps, Stream<ServiceSpec> cluster) {
+    ///
+    /// @param defined the services of the files, including those that the steps leave for a later command
+    static List<String> openedBetween(
+            List<StackStep> steps, Collection<ServiceSpec> defined, Stream<ServiceSpec> cluster) {
         var services = new HashMap<String, ServiceSpec>();
         cluster.forEach(spec -> services.put(spec.name(), spec));
         List<Route> first = routes(services.values().stream());
@@ -71,12 +76,21 @@ final class RouteExposure {
             }
             states.add(routes(services.values().stream()));
         }
+        List<String> deployed = StackPlan.deployed(steps);
+        defined.stream()
+                .filter(spec -> !deployed.contains(spec.name()))
+                .forEach(spec -> services.put(spec.name(), spec));
         List<Route> last = routes(services.values().stream());
         return addresses(
                 states.stream()
                         .flatMap(state ->
-                                weakenedPlaces(first, state, List.of())
-                                        .filter(place -> admitsMore(last, state, place))));
+                                affectedPlaces(first, state, List.of())
+                                        .filter(changes(first, state, RouteExposure::admitsOthers))
+                                        .filter(
+                                                changes(
+                                                        last,
+                                                        state,
+                                                        RouteExposure::admitsOthers))));
     }
 
     /// The restored routes of one service that give a new and less protected way to it.
@@ -112,10 +126,15 @@ final class RouteExposure {
     ///
     /// @param unchanged the routes that exist both before and after the change
     static List<String> weakened(List<Route> current, List<Route> restored, List<Route> unchanged) {
-        return addresses(weakenedPlaces(current, restored, unchanged));
+        List<Route> before = concat(current, unchanged);
+        List<Route> after = concat(restored, unchanged);
+        return addresses(
+                affectedPlaces(current, restored, unchanged)
+                        .filter(changes(before, after, RouteExposure::admitsMore)));
     }
 
-    private static Stream<Place> weakenedPlaces(
+    /// The addresses that could pass from a protected route to another one.
+    private static Stream<Place> affectedPlaces(
             List<Route> current, List<Route> restored, List<Route> unchanged) {
         List<Route> before = concat(current, unchanged);
         List<Route> after = concat(restored, unchanged);
@@ -133,7 +152,7 @@ final class RouteExposure {
                         .forEach(places::add);
             }
         }
-        return places.stream().filter(place -> admitsMore(before, after, place));
+        return places.stream();
     }
 
     /// Omits the spelling with a format suffix if the plain address is listed.
@@ -189,11 +208,22 @@ final class RouteExposure {
                                         || requested.startsWith(each + "."));
     }
 
-    private static boolean admitsMore(List<Route> before, List<Route> after, Place place) {
-        return findServing(before, place)
-                .flatMap(was ->
-                        findServing(after, place).filter(becomes -> admitsMore(was, becomes)))
-                .isPresent();
+    /// Selects the addresses that are served before and after, by two routes that pass the test.
+    private static Predicate<Place> changes(
+            List<Route> before, List<Route> after, BiPredicate<Route, Route> test) {
+        return place ->
+                findServing(before, place)
+                        .flatMap(was ->
+                                findServing(after, place)
+                                        .filter(becomes -> test.test(was, becomes)))
+                        .isPresent();
+    }
+
+    /// Unlike {@link #admitsMore}, this assumes that another password file has other users.
+    private static boolean admitsOthers(Route before, Route after) {
+        String passwords = before.protection().basicAuth();
+        return admitsMore(before, after)
+                || (!passwords.isEmpty() && !passwords.equals(after.protection().basicAuth()));
     }
 
     private static boolean admitsMore(Route before, Route after) {

@@ -180,11 +180,20 @@ public record StackPlan(String stack, List<StackStep> steps) implements Plan<Sta
         new ForeignWriters(manager, out).check(services().toList(), defined, stopped);
     }
 
-    /// The protected addresses that a less protected route serves while the steps run. Reads nothing unless a step deploys a protected route.
-    public List<String> brieflyOpenedRoutes(ClusterClient manager) {
-        return services().flatMap(spec -> spec.routes().stream()).anyMatch(Route::isProtected)
+    /// The protected addresses that a less protected route serves while their own routes move. Reads nothing if no route is protected.
+    ///
+    /// @param defined the stack's services, including the unchanged ones
+    public List<String> brieflyOpenedRoutes(
+            ClusterClient manager, Collection<ServiceSpec> defined) {
+        boolean protects =
+                Stream.concat(services(), defined.stream())
+                        .flatMap(spec -> spec.routes().stream())
+                        .anyMatch(Route::isProtected);
+        return protects && changes()
                 ? RouteExposure.openedBetween(
-                        steps, manager.services().list().stream().map(ServiceSummary::spec))
+                        steps,
+                        defined,
+                        manager.services().list().stream().map(ServiceSummary::spec))
                 : List.of();
     }
 
