@@ -3,6 +3,7 @@ package belt.cli.command.compose;
 import belt.cli.command.Call;
 import belt.cli.command.Command;
 import belt.cli.command.Execution;
+import belt.cli.command.ExposureGuard;
 import belt.cli.command.Globals;
 import belt.cli.command.Opt;
 import belt.cli.command.PlanReview;
@@ -146,6 +147,9 @@ final class ComposeDown implements Command {
                 .namingCluster()
                 .unlessUnchanged(call.out()::nothingToDo)
                 .showing(call.out()::announce)
+                .guarded(() ->
+                        ExposureGuard.confirmRemoval(
+                                call, manager, List.of(removal.plan()), live.services()))
                 .guarded(() -> {
                     if (!targets.isEmpty()) {
                         call.risks()

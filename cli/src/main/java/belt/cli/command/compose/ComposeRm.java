@@ -3,6 +3,7 @@ package belt.cli.command.compose;
 import belt.cli.command.Call;
 import belt.cli.command.Command;
 import belt.cli.command.Execution;
+import belt.cli.command.ExposureGuard;
 import belt.cli.command.Opt;
 import belt.cli.command.Spec;
 import belt.cli.command.stack.DeployRun;
@@ -84,6 +85,9 @@ final class ComposeRm implements Command {
                         .namingCluster()
                         .unlessUnchanged(call.out()::nothingToDo)
                         .showing(call.out()::announce)
+                        .guarded(() ->
+                                ExposureGuard.confirmRemoval(
+                                        call, manager, List.of(plan), services))
                         .guarded(() -> {
                             if (!deleted.isEmpty()) {
                                 call.risks()

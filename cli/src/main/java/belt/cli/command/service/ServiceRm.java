@@ -3,11 +3,15 @@ package belt.cli.command.service;
 import belt.cli.command.Call;
 import belt.cli.command.Command;
 import belt.cli.command.Execution;
+import belt.cli.command.ExposureGuard;
 import belt.cli.command.Spec;
 import belt.cli.output.Result;
 import belt.client.ClusterClient;
 import belt.client.ServiceSummary;
 import belt.operations.access.api.Apis;
+import belt.operations.applications.stack.ServiceStep;
+import belt.operations.applications.stack.StackPlan;
+import belt.operations.applications.stack.StackStep;
 import belt.operations.workspace.plan.PlannedChange;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,11 +33,20 @@ final class ServiceRm implements Command {
         for (String name : call.arguments()) {
             services.add(ServiceNames.require(client, name));
         }
+        var removal =
+                new StackPlan(
+                        "",
+                        services.stream()
+                                .<StackStep>map(each ->
+                                        new ServiceStep.RemoveService(each.id(), each.name()))
+                                .toList());
         return Execution.of(
                         call,
                         services,
                         service -> PlannedChange.remove("service", service.name(), ""))
                 .binding(services.stream().map(ServiceSummary::id).toList())
+                .guarded(() ->
+                        ExposureGuard.confirmRemoval(call, client, List.of(removal), services))
                 .run(() -> {
                     for (int i = 0; i < services.size(); i++) {
                         client.services().remove(services.get(i).id());

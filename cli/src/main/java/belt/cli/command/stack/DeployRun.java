@@ -63,7 +63,7 @@ public final class DeployRun {
                 applications.deployer(logins).check(plan, stack.services().values());
         var guard = new RelocationGuard(call, plan.relocation(call.apis().recentManager()));
         // A plan in the first format lists no firewall changes, so it opens no ports.
-        // Consent to a moving route must not open ports that were left closed.
+        // Consent to an unprotected route must not open ports that were left closed.
         boolean accepted =
                 call.prompt().accepts(Risk.EXPOSE)
                         && PlanReview.FORMAT.orElse(0L) != 1

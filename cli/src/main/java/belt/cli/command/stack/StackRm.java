@@ -3,6 +3,7 @@ package belt.cli.command.stack;
 import belt.cli.command.Call;
 import belt.cli.command.Command;
 import belt.cli.command.Execution;
+import belt.cli.command.ExposureGuard;
 import belt.cli.command.Spec;
 import belt.cli.output.Result;
 import belt.client.ClusterClient;
@@ -48,6 +49,7 @@ final class StackRm implements Command {
         return Execution.of(call, changes)
                 .namingCluster()
                 .showing(call.out()::announce)
+                .guarded(() -> ExposureGuard.confirmRemoval(call, client, plans, live.services()))
                 .run(() -> {
                     for (StackPlan plan : plans) {
                         DeployRun.remove(call, plan, ports);

@@ -1,6 +1,7 @@
 package belt.operations.applications.deploy;
 
 import belt.client.ClusterClient;
+import belt.client.ServiceSummary;
 import belt.core.BeltException;
 import belt.model.ServiceSpec;
 import belt.operations.access.api.Apis;
@@ -71,9 +72,10 @@ public final class Deployer {
             throws InterruptedException {
         var all = new StackPlan("", plans.stream().flatMap(plan -> plan.steps().stream()).toList());
         Adoption.findIn(all).ifPresent(adoption -> adoption.requireWhole(all));
-        List<String> brieflyOpened = List.of();
+        Supplier<List<ServiceSummary>> live = List::of;
         if (nodes.exist()) {
             ClusterClient manager = apis.recentManager();
+            live = manager.services()::list;
             checkRole(manager, all);
             if (all.services().findAny().isPresent()) {
                 manager.services()
@@ -82,13 +84,12 @@ public final class Deployer {
                                 budget -> all.reserveTasks(budget.withAddedNodes(nodes.joining())));
             }
             all.checkWriters(manager, out, defined);
-            brieflyOpened = all.brieflyOpenedRoutes(manager, defined);
             if (!nodes.change()) {
                 all.requireCapableManagers(manager);
                 builds.check(all.builds());
             }
         }
-        return new Deployment(plans, runs.get(), nodes, adopter, brieflyOpened);
+        return new Deployment(plans, runs.get(), nodes, adopter, all.openedRoutes(defined, live));
     }
 
     /// Any role may preview a deployment, so a dry run only warns.

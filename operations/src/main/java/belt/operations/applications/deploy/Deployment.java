@@ -4,6 +4,7 @@ import belt.core.BeltException;
 import belt.operations.applications.adoption.Adopter;
 import belt.operations.applications.adoption.Adoption;
 import belt.operations.applications.relocation.Relocation;
+import belt.operations.applications.stack.RouteExposure;
 import belt.operations.applications.stack.StackPlan;
 import belt.operations.applications.stack.StackRun;
 import belt.operations.workspace.invocation.Risk;
@@ -18,16 +19,16 @@ public final class Deployment {
     private final StackRun run;
     private final Supplier<Adopter> adopter;
     private final Deployer.Nodes nodes;
-    private final List<String> brieflyOpened;
+    private final List<String> openedRoutes;
 
-    /// @param brieflyOpened the result of {@link StackPlan#brieflyOpenedRoutes}
+    /// @param openedRoutes the result of {@link StackPlan#openedRoutes}
     Deployment(
             List<StackPlan> plans,
             StackRun run,
             Deployer.Nodes nodes,
             Supplier<Adopter> adopter,
-            List<String> brieflyOpened) {
-        this.brieflyOpened = brieflyOpened;
+            List<String> openedRoutes) {
+        this.openedRoutes = openedRoutes;
         this.adopter = adopter;
         this.plans = List.copyOf(plans);
         this.run = run;
@@ -48,18 +49,13 @@ public final class Deployment {
 
     /// Whether {@link #confirmRisks} asks for the risk `expose`.
     public boolean opensRoutes() {
-        return !brieflyOpened.isEmpty();
+        return !openedRoutes.isEmpty();
     }
 
-    /// Asks for the risk `data-loss` if a service would see other data than before, and for `expose` if a protected route would be open
-    /// while it moves. Call this after {@link #prepare}.
+    /// Asks for the risk `data-loss` if a service would see other data than before, and for `expose` if a protected address would
+    /// fall to another route. Call this after {@link #prepare}.
     public void confirmRisks(Risks risks) throws InterruptedException {
-        if (opensRoutes()) {
-            risks.acceptByName(
-                    "a less protected route will serve %s until the route's new service is deployed"
-                            .formatted(Risks.named(brieflyOpened)),
-                    Risk.EXPOSE);
-        }
+        RouteExposure.confirm(openedRoutes, risks);
         if (nodes.exist()) {
             run.confirmDataChanges(plans, change -> risks.acceptByName(change, Risk.DATA_LOSS));
         }

@@ -16,6 +16,7 @@ import belt.operations.applications.stack.ImageStep;
 import belt.operations.applications.stack.LiveStack;
 import belt.operations.applications.stack.Ownership;
 import belt.operations.applications.stack.ReleaseStep;
+import belt.operations.applications.stack.RouteExposure;
 import belt.operations.applications.stack.ServiceStep;
 import belt.operations.applications.stack.StackPlan;
 import belt.operations.applications.stack.StackPlanner;
@@ -107,6 +108,7 @@ public record ProjectPlan(
         steps.addAll(
                 position,
                 removed.stream()
+                        .sorted(RouteExposure.removalOrder())
                         .map(each -> new ServiceStep.RemoveService(each.id(), each.name()))
                         .toList());
         return new ProjectPlan(spec, live, new StackPlan(spec.name(), steps), orphans);

@@ -3,6 +3,7 @@ package belt.operations.applications.stack;
 import belt.model.ServiceSpec;
 import belt.operations.applications.service.Dependency;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -17,21 +18,30 @@ final class DeployOrder {
     private final Map<String, StackStep> steps;
     private final Map<String, Integer> depths = new HashMap<>();
     private final Set<String> placed = new HashSet<>();
+    private final Set<String> waiting = new HashSet<>();
+    private final List<ServiceSpec> guards;
 
     private final List<StackStep> ordered = new ArrayList<>();
 
     private DeployOrder(StackSpec wanted, Map<String, StackStep> steps) {
         this.wanted = wanted;
         this.steps = steps;
+        this.guards =
+                steps.values().stream()
+                        .flatMap(step -> step.deployed().stream())
+                        .filter(RouteExposure::hasProtectedRoute)
+                        .toList();
     }
 
     /// @param steps by the name of their service
     /// @param first the services that give up a port, which another one may get
     static List<StackStep> of(StackSpec wanted, Map<String, StackStep> steps, List<String> first) {
         var order = new DeployOrder(wanted, steps);
-        first.forEach(order::place);
+        first.forEach(service -> order.place(service, false));
         // by depth, so that all that can start has started before the first wait
-        steps.keySet().stream().sorted(Comparator.comparingInt(order::depth)).forEach(order::place);
+        steps.keySet().stream()
+                .sorted(Comparator.comparingInt(order::depth))
+                .forEach(service -> order.place(service, true));
         return order.withWaits();
     }
 
@@ -48,13 +58,30 @@ final class DeployOrder {
         return known;
     }
 
-    private void place(String service) {
+    /// @param guardsFirst whether services with protected routes precede those whose routes would receive their requests
+    private void place(String service, boolean guardsFirst) {
         StackStep step = steps.get(service);
         if (step == null || !placed.add(service)) {
             return;
         }
-        wanted.dependencies(service).forEach(each -> place(each.service()));
+        waiting.add(service);
+        wanted.dependencies(service).forEach(each -> place(each.service(), guardsFirst));
+        if (guardsFirst) {
+            step.deployed().ifPresent(this::placeGuards);
+        }
+        waiting.remove(service);
         ordered.add(step);
+    }
+
+    /// `depends_on` takes precedence, so this omits a service that depends on one that is waiting for its place.
+    private void placeGuards(ServiceSpec service) {
+        for (ServiceSpec guard : guards) {
+            if (RouteExposure.needsGuard(service, guard)
+                    && Collections.disjoint(
+                            wanted.withDependencies(List.of(guard.name())), waiting)) {
+                place(guard.name(), true);
+            }
+        }
     }
 
     private List<StackStep> withWaits() {

@@ -1,8 +1,11 @@
 package belt.operations.applications.stack;
 
+import belt.client.ServiceSummary;
 import belt.model.ServiceSpec;
 import belt.model.route.Protection;
 import belt.model.route.Route;
+import belt.operations.workspace.invocation.Risk;
+import belt.operations.workspace.invocation.Risks;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -11,6 +14,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
@@ -19,7 +23,7 @@ import java.util.stream.Stream;
 /// Finds the addresses whose `basic_auth` or `allow` protection a change of routes weakens.
 ///
 /// It selects the route for an address as the proxy does; see `RouteTable` and `ProtectedPaths` in the control module.
-final class RouteExposure {
+public final class RouteExposure {
     private static final String FRONT_CONTROLLER = "/index.php";
     private static final String FORMAT_SUFFIX = ".json";
     private static final Comparator<Route> PRECEDENCE =
@@ -58,39 +62,93 @@ final class RouteExposure {
         return List.copyOf(opened);
     }
 
-    /// The addresses that are less protected after one of the steps than both now and as defined.
+    /// The addresses that a less protected route newly serves after one of the steps, because their own route is missing.
     ///
-    /// A place belongs to one service at a time, so a route that moves is missing for a while, and a shorter route receives its requests.
+    /// A route is missing before its service is created, after that service is removed, and while it moves to another service.
     ///
     /// @param defined the services of the files, including those that the steps leave for a later command
-    static List<String> openedBetween(
-            List<StackStep> steps, Collection<ServiceSpec> defined, Stream<ServiceSpec> cluster) {
+    static List<String> openedBy(
+            StackPlan plan, Collection<ServiceSpec> defined, List<ServiceSpec> cluster) {
         var services = new HashMap<String, ServiceSpec>();
         cluster.forEach(spec -> services.put(spec.name(), spec));
-        List<Route> first = routes(services.values().stream());
+        List<Route> first = routes(cluster.stream());
         var states = new LinkedHashSet<List<Route>>();
-        for (StackStep step : steps) {
+        for (StackStep step : plan.steps()) {
             step.deployed().ifPresent(spec -> services.put(spec.name(), spec));
             if (step instanceof ServiceStep.RemoveService removal) {
                 services.remove(removal.name());
             }
             states.add(routes(services.values().stream()));
         }
-        List<String> deployed = StackPlan.deployed(steps);
+        List<String> deployed = StackPlan.deployed(plan.steps());
         defined.stream()
                 .filter(spec -> !deployed.contains(spec.name()))
                 .forEach(spec -> services.put(spec.name(), spec));
-        List<Route> last = routes(services.values().stream());
-        return addresses(
-                states.stream()
-                        .flatMap(state ->
-                                affectedPlaces(first, state, List.of())
-                                        .filter(changes(first, state, RouteExposure::admitsOthers))
-                                        .filter(
-                                                changes(
-                                                        last,
-                                                        state,
-                                                        RouteExposure::admitsOthers))));
+        // A rollback checks its result with opened().
+        Set<String> removed = plan.isRollback() ? Set.of() : plan.removed();
+        List<Route> intended =
+                withProtected(
+                        routes(services.values().stream()),
+                        routes(cluster.stream().filter(spec -> removed.contains(spec.name()))));
+        return addresses(states.stream().flatMap(state -> openedIn(state, first, intended)));
+    }
+
+    /// Adds the protected ones of the former routes, unless another route has their host and path.
+    private static List<Route> withProtected(List<Route> routes, List<Route> former) {
+        List<String> taken = routes.stream().map(Route::place).toList();
+        return concat(
+                routes,
+                former.stream()
+                        .filter(route -> route.isProtected() && !taken.contains(route.place()))
+                        .toList());
+    }
+
+    private static Stream<Place> openedIn(
+            List<Route> state, List<Route> first, List<Route> intended) {
+        return Stream.concat(
+                        affectedPlaces(first, state, List.of()),
+                        affectedPlaces(intended, state, List.of()))
+                .filter(changes(intended, state, RouteExposure::admitsOthers))
+                .filter(
+                        changes(first, state, RouteExposure::admitsOthers)
+                                .or(place -> findServing(first, place).isEmpty()));
+    }
+
+    /// Whether the routes of `service` would serve a protected address of `guard` to other clients if `guard` did not exist.
+    static boolean needsGuard(ServiceSpec service, ServiceSpec guard) {
+        if (!hasProtectedRoute(guard)) {
+            return false;
+        }
+        List<Route> both = concat(service.routes(), guard.routes());
+        return affectedPlaces(guard.routes(), List.of(), service.routes())
+                .anyMatch(changes(both, service.routes(), RouteExposure::admitsOthers));
+    }
+
+    /// Orders services so that a protected route outlasts the routes that would receive its requests.
+    public static Comparator<ServiceSummary> removalOrder() {
+        return Comparator.comparing(
+                service ->
+                        hasProtectedRoute(service.spec())
+                                ? service.spec().routes().stream().min(PRECEDENCE)
+                                : Optional.<Route>empty(),
+                (one, other) ->
+                        one.isPresent() && other.isPresent()
+                                ? PRECEDENCE.compare(one.get(), other.get())
+                                : Boolean.compare(one.isPresent(), other.isPresent()));
+    }
+
+    public static boolean hasProtectedRoute(ServiceSpec service) {
+        return service.routes().stream().anyMatch(Route::isProtected);
+    }
+
+    /// Asks for consent to the result of {@link StackPlan#openedRoutes}.
+    public static void confirm(List<String> opened, Risks risks) {
+        if (!opened.isEmpty()) {
+            risks.acceptByName(
+                    "a less protected route will serve %s while no service has the protected route"
+                            .formatted(Risks.named(opened)),
+                    Risk.EXPOSE);
+        }
     }
 
     /// The restored routes of one service that give a new and less protected way to it.

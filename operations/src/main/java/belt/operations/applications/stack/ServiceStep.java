@@ -72,6 +72,7 @@ public sealed interface ServiceStep extends StackStep {
                                     ResourceKind.withFileIds(manager, run.complete(placed, "")),
                                     run.login(spec));
             run.onFailure(() -> manager.services().remove(id));
+            run.noteCreated(spec);
         }
 
         @Override
@@ -155,6 +156,7 @@ public sealed interface ServiceStep extends StackStep {
                                         .spec();
                             },
                             run.login(spec));
+            run.keepGuardsOf(spec);
         }
 
         @Override

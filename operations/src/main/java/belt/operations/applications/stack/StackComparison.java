@@ -29,6 +29,7 @@ record StackComparison(StackSpec wanted, LiveStack live, StackPlan.Leftovers lef
         live.labelled(wanted::has).services().stream()
                 .filter(service -> !wanted.services().containsKey(service.name()))
                 .sorted(Comparator.comparing(service -> wanted.isPartial() ? service.name() : ""))
+                .sorted(RouteExposure.removalOrder())
                 .map(this::leftover)
                 .forEach(steps::add);
         wanted.networks().values().forEach(spec -> steps.add(network(spec)));
@@ -157,6 +158,9 @@ record StackComparison(StackSpec wanted, LiveStack live, StackPlan.Leftovers lef
             List<String> has = StackRoutes.places(spec);
             if (wanted.isPartial()) {
                 findPortRelease(before).ifPresent(all::add);
+                if (had.stream().anyMatch(place -> !has.contains(place) && isProtected(place))) {
+                    first.add(name);
+                }
             } else if (!has.containsAll(had)) {
                 first.add(had.containsAll(has) ? 0 : first.size(), name);
             } else if (!StackChecks.ports(spec).containsAll(StackChecks.ports(before.spec()))) {
@@ -165,6 +169,13 @@ record StackComparison(StackSpec wanted, LiveStack live, StackPlan.Leftovers lef
         }
         all.addAll(DeployOrder.of(wanted, steps, first));
         return all;
+    }
+
+    /// Whether the files give a host and path to a service with a protected route, which {@link DeployOrder} moves forward.
+    private boolean isProtected(String place) {
+        return wanted.services().values().stream()
+                .filter(RouteExposure::hasProtectedRoute)
+                .anyMatch(spec -> StackRoutes.places(spec).contains(place));
     }
 
     /// A partial update keeps ports that were added manually, so those that the file gives to another service need their own step.

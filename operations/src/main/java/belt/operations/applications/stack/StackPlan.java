@@ -7,7 +7,6 @@ import belt.core.StackLabel;
 import belt.model.ServiceSpec;
 import belt.model.ServiceVolumes;
 import belt.model.TaskBudget;
-import belt.model.route.Route;
 import belt.operations.access.api.Apis;
 import belt.operations.applications.image.ServiceBuild;
 import belt.operations.applications.relocation.Forecast;
@@ -26,6 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -77,7 +77,8 @@ public record StackPlan(String stack, List<StackStep> steps) implements Plan<Sta
     /// @param releases the steps that save or delete the stack's releases
     public static StackPlan removal(String stack, LiveStack own, List<ReleaseStep> releases) {
         var steps = new ArrayList<StackStep>(releases);
-        own.services()
+        own.services().stream()
+                .sorted(RouteExposure.removalOrder())
                 .forEach(each -> steps.add(new ServiceStep.RemoveService(each.id(), each.name())));
         own.files().forEach(each -> steps.add(new FileStep.RemoveFile(each)));
         own.networks()
@@ -180,20 +181,18 @@ public record StackPlan(String stack, List<StackStep> steps) implements Plan<Sta
         new ForeignWriters(manager, out).check(services().toList(), defined, stopped);
     }
 
-    /// The protected addresses that a less protected route serves while their own routes move. Reads nothing if no route is protected.
+    /// The protected addresses that a less protected route serves during or after the steps.
     ///
     /// @param defined the stack's services, including the unchanged ones
-    public List<String> brieflyOpenedRoutes(
-            ClusterClient manager, Collection<ServiceSpec> defined) {
+    /// @param live reads the cluster's services
+    public List<String> openedRoutes(
+            Collection<ServiceSpec> defined, Supplier<List<ServiceSummary>> live) {
         boolean protects =
                 Stream.concat(services(), defined.stream())
-                        .flatMap(spec -> spec.routes().stream())
-                        .anyMatch(Route::isProtected);
-        return protects && changes()
-                ? RouteExposure.openedBetween(
-                        steps,
-                        defined,
-                        manager.services().list().stream().map(ServiceSummary::spec))
+                        .anyMatch(RouteExposure::hasProtectedRoute);
+        return (protects && changes()) || !removed().isEmpty()
+                ? RouteExposure.openedBy(
+                        this, defined, live.get().stream().map(ServiceSummary::spec).toList())
                 : List.of();
     }
 

@@ -49,6 +49,7 @@ public final class StackRun {
     private final ImageDelivery delivery;
     private final ImageBuilds builds;
     private final Deque<Runnable> undo = new ArrayDeque<>();
+    private final List<ServiceSpec> createdServices = new ArrayList<>();
 
     /// The images whose digests were unknown when the plan was made, by name.
     private final Map<String, PinnedImage> pinned = new HashMap<>();
@@ -311,6 +312,17 @@ public final class StackRun {
     /// The objects created so far stay, even if a later step fails.
     void keepCreated() {
         undo.clear();
+    }
+
+    void noteCreated(ServiceSpec service) {
+        createdServices.add(service);
+    }
+
+    /// A failure does not revert an update, so the new services must stay if they keep a protected path from the updated one.
+    void keepGuardsOf(ServiceSpec updated) {
+        if (createdServices.stream().anyMatch(each -> RouteExposure.needsGuard(updated, each))) {
+            keepCreated();
+        }
     }
 
     /// Removes the created objects, and adds the result to the problem's detail.

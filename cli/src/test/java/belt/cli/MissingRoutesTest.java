@@ -1,0 +1,261 @@
+package belt.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import belt.cli.fake.ServedCluster;
+import belt.client.ServiceSummary;
+import belt.daemon.testkit.FakeMachine;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// Commands that could leave a protected path to a shorter route, in a cluster in this process.
+@Tag("full")
+class MissingRoutesTest {
+    private static final String QUESTION = "a less protected route will serve a.test/admin while";
+
+    @TempDir private Path folder;
+    @AutoClose private ServedWorld world;
+    private BeltRun run;
+
+    @BeforeEach
+    void begin() throws IOException {
+        world =
+                ServedWorld.in(
+                        folder, 1, ServedCluster.settings().machines(FakeMachine::keepingImages));
+        world.push(folder, "web:1", "null");
+        run = world.run();
+        run.env.put("BELT_TIMEOUT", "60s");
+    }
+
+    private void belt(int exit, String line) {
+        run.belt(exit, line.split(" "));
+    }
+
+    private void edit(String before, String after) throws IOException {
+        Path file = folder.resolve("compose.yaml");
+        Files.writeString(file, Files.readString(file).replace(before, after));
+    }
+
+    /// Writes a project in which `web` serves a.test, and `owner` serves a.test/admin to one address.
+    private void writeAdminProject(String owner, String siteProtection) throws IOException {
+        Files.writeString(
+                folder.resolve("compose.yaml"),
+                """
+                name: shop
+                services:
+                  web: {image: belt.internal/web:1, x-belt: {routes: [{host: a.test, https: false%s}]}}
+                  %s:
+                    image: belt.internal/web:1
+                    x-belt: {routes: [{host: a.test, path: /admin, https: false, allow: [10.0.0.1]}]}
+                """
+                        .formatted(siteProtection, owner));
+    }
+
+    private List<String> services() {
+        return world.served().nodes().api().services().list().stream()
+                .map(ServiceSummary::name)
+                .filter(name -> name.startsWith("shop_"))
+                .toList();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"compose up -d --remove-orphans", "stack deploy -d --prune shop"})
+    void asksBeforeAMovingRouteLeavesItsPathToAPublicRoute(String deployment) throws IOException {
+        writeAdminProject("old", "");
+        belt(0, deployment);
+        writeAdminProject("new", "");
+
+        belt(0, deployment + " --plan");
+        assertThat(run.err).contains(QUESTION);
+        belt(10, deployment + " -y");
+        assertThat(run.err).contains(QUESTION, "expose");
+        assertThat(services()).containsExactlyInAnyOrder("shop_web", "shop_old");
+        belt(0, deployment + " -y --accept-risk expose");
+        assertThat(services()).containsExactlyInAnyOrder("shop_web", "shop_new");
+
+        belt(10, "stack rollback -d -y shop");
+        assertThat(run.err).contains(QUESTION);
+        assertThat(services()).containsExactlyInAnyOrder("shop_web", "shop_new");
+    }
+
+    @Test
+    void asksIfOnlyTheFormerServiceOfARouteIsRemoved() throws IOException {
+        writeAdminProject("old", "");
+        belt(0, "compose up -d");
+        writeAdminProject("new", "");
+
+        belt(10, "compose up -d -y --remove-orphans web");
+        assertThat(run.err).contains(QUESTION);
+        assertThat(services()).containsExactlyInAnyOrder("shop_web", "shop_old");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"staff, 0", "customers, 10"})
+    void aRouteMovesWithoutAskingOnlyBehindItsOwnPasswords(String sitePasswords, int exit)
+            throws IOException {
+        Files.writeString(folder.resolve("users"), "ada:$6$salt$" + "a".repeat(86) + "\n");
+        for (String owner : List.of("old", "new")) {
+            Files.writeString(
+                    folder.resolve("compose.yaml"),
+                    """
+                    name: shop
+                    secrets: {staff: {file: users}, customers: {file: users}}
+                    services:
+                      web: {image: belt.internal/web:1, x-belt: {routes: [{host: a.test, https: false, basic_auth: %s}]}}
+                      %s:
+                        image: belt.internal/web:1
+                        x-belt: {routes: [{host: a.test, path: /admin, https: false, basic_auth: staff}]}
+                    """
+                            .formatted(sitePasswords, owner));
+            belt(owner.equals("old") ? 0 : exit, "compose up -d -y --remove-orphans");
+        }
+        assertThat(services()).contains(exit == 0 ? "shop_new" : "shop_old");
+    }
+
+    @Test
+    void movesARouteWithoutAskingWhileTheShorterRouteIsProtected() throws IOException {
+        String protection = ", allow: [10.0.0.1]";
+        String deployment = "compose up -d -y --remove-orphans";
+        writeAdminProject("old", "");
+        belt(0, deployment);
+        writeAdminProject("old", protection);
+        belt(0, deployment);
+        writeAdminProject("new", protection);
+        belt(0, deployment);
+        writeAdminProject("new", "");
+        belt(0, deployment);
+        assertThat(services()).containsExactlyInAnyOrder("shop_web", "shop_new");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"compose down -y", "compose rm -s -f", "stack rm shop"})
+    void aProtectedRouteIsCreatedFirstAndRemovedLast(String removal) throws IOException {
+        writeAdminProject("staff", "");
+        edit("  staff:\n", "  db: {image: belt.internal/web:1}\n  staff:\n    depends_on: [db]\n");
+
+        belt(0, "compose up -d --plan");
+        assertThat(run.out).containsSubsequence("shop_db", "shop_staff", "shop_web");
+        belt(0, "compose up -d");
+        belt(0, removal + " --plan");
+        assertThat(run.out).containsSubsequence("shop_web", "shop_staff");
+        belt(0, removal);
+        assertThat(services()).isEmpty();
+    }
+
+    @Test
+    void asksIfThePublicRouteMustComeFirst() throws IOException {
+        writeAdminProject("staff", "");
+        belt(10, "compose up -d -y web");
+        assertThat(run.err).contains(QUESTION);
+
+        edit("  staff:\n", "  staff:\n    depends_on: [web]\n");
+        belt(10, "compose up -d -y");
+        assertThat(run.err).contains(QUESTION);
+        assertThat(services()).isEmpty();
+        belt(0, "compose up -d --plan");
+        assertThat(run.out).containsSubsequence("shop_web", "shop_staff");
+    }
+
+    @Test
+    void asksBeforeItRemovesOnlyTheProtectedService() throws IOException {
+        writeAdminProject("staff", "");
+        belt(0, "compose up -d");
+        for (String removal :
+                List.of("compose down staff", "compose rm -s -f staff", "service rm shop_staff")) {
+            belt(10, removal + " -y");
+            assertThat(run.err).contains(QUESTION);
+        }
+        Path file = folder.resolve("compose.yaml");
+        String text = Files.readString(file);
+        Files.writeString(file, text.substring(0, text.indexOf("  staff:")));
+        belt(10, "compose up -d -y --remove-orphans");
+        assertThat(run.err).contains(QUESTION);
+        assertThat(services()).containsExactlyInAnyOrder("shop_web", "shop_staff");
+
+        belt(0, "service rm shop_staff --accept-risk expose");
+        assertThat(services()).containsExactly("shop_web");
+    }
+
+    @Test
+    void renamesBothServicesWithoutAsking() throws IOException {
+        writeAdminProject("old", "");
+        belt(0, "compose up -d");
+        writeAdminProject("new", "");
+        edit("  web:", "  www:");
+        belt(0, "compose up -d -y --remove-orphans");
+        assertThat(services()).containsExactlyInAnyOrder("shop_www", "shop_new");
+    }
+
+    @Test
+    void aFailedDeploymentKeepsTheServiceThatProtectsAnUpdatedOne() throws IOException {
+        Files.writeString(
+                folder.resolve("compose.yaml"),
+                "name: shop\nservices: {web: {image: belt.internal/web:1}}");
+        belt(0, "compose up -d");
+        // Only the cluster can tell that an external secret is not a password file.
+        belt(0, "secret create junk " + folder.resolve("compose.yaml"));
+        writeAdminProject("staff", "");
+        Files.writeString(
+                folder.resolve("compose.yaml"),
+                """
+                  wrong: {image: belt.internal/web:1, x-belt: {routes: [{host: b.test, https: false, basic_auth: junk}]}}
+                secrets: {junk: {external: true}}
+                """,
+                StandardOpenOption.APPEND);
+
+        belt(2, "compose up -d");
+        assertThat(world.served().nodes().api().services().require("shop_web").spec().hasRoutes())
+                .isTrue();
+        assertThat(services()).containsExactlyInAnyOrder("shop_web", "shop_staff");
+    }
+
+    @Test
+    void asksBeforeTheClusterExists() throws IOException {
+        writeAdminProject("staff", "");
+        edit("  staff:\n", "  staff:\n    depends_on: [web]\n");
+        edit("belt.internal/web:1", "hello");
+        Path file = folder.resolve("fresh.yaml");
+        Files.writeString(
+                file,
+                "{cluster: fresh, provider: fake, machines: [{name: a, role: manager}], project: .}");
+
+        belt(0, "up --plan " + file);
+        assertThat(run.err).contains(QUESTION);
+    }
+
+    @Test
+    void aServiceOfTheClusterFileReleasesARouteBeforeAnotherOneGetsIt() throws IOException {
+        belt(0, "network create -d overlay front");
+        belt(
+                0,
+                "service create -d --name web --network front --label belt.route.a.host=a.test"
+                        + " --label belt.route.b.host=a.test --label belt.route.b.path=/admin hello");
+        Files.writeString(
+                folder.resolve("belt.yaml"),
+                """
+                cluster: demo
+                provider: fake
+                machines: [{name: node1, role: manager, size: 512mb}]
+                services:
+                  web: {image: hello, replicas: 2, networks: [front], labels: {belt.route.a.host: a.test}}
+                  staff:
+                    image: hello
+                    networks: [front]
+                    labels: {belt.route.b.host: a.test, belt.route.b.path: /admin, belt.route.b.allow: 10.0.0.1}
+                """);
+
+        belt(0, "up --plan");
+        assertThat(run.out).containsPattern("(?s)~ service +web.*[+] service +staff");
+    }
+}
