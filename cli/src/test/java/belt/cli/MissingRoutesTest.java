@@ -62,6 +62,18 @@ class MissingRoutesTest {
                         .formatted(siteProtection, owner));
     }
 
+    private void addServiceThatFails() throws IOException {
+        // Only the cluster can tell that an external secret is not a password file.
+        belt(0, "secret create junk " + folder.resolve("compose.yaml"));
+        Files.writeString(
+                folder.resolve("compose.yaml"),
+                """
+                  wrong: {image: belt.internal/web:1, x-belt: {routes: [{host: b.test, https: false, basic_auth: junk}]}}
+                secrets: {junk: {external: true}}
+                """,
+                StandardOpenOption.APPEND);
+    }
+
     private List<String> services() {
         return world.served().nodes().api().services().list().stream()
                 .map(ServiceSummary::name)
@@ -203,21 +215,60 @@ class MissingRoutesTest {
                 folder.resolve("compose.yaml"),
                 "name: shop\nservices: {web: {image: belt.internal/web:1}}");
         belt(0, "compose up -d");
-        // Only the cluster can tell that an external secret is not a password file.
-        belt(0, "secret create junk " + folder.resolve("compose.yaml"));
         writeAdminProject("staff", "");
-        Files.writeString(
-                folder.resolve("compose.yaml"),
-                """
-                  wrong: {image: belt.internal/web:1, x-belt: {routes: [{host: b.test, https: false, basic_auth: junk}]}}
-                secrets: {junk: {external: true}}
-                """,
-                StandardOpenOption.APPEND);
+        addServiceThatFails();
 
         belt(2, "compose up -d");
         assertThat(world.served().nodes().api().services().require("shop_web").spec().hasRoutes())
                 .isTrue();
         assertThat(services()).containsExactlyInAnyOrder("shop_web", "shop_staff");
+    }
+
+    @Test
+    void aFailedDeploymentKeepsTheServiceThatAProtectedRouteMovedTo() throws IOException {
+        writeAdminProject("old", "");
+        belt(0, "compose up -d");
+        writeAdminProject("new", "");
+        addServiceThatFails();
+
+        belt(2, "compose up -d -y --remove-orphans --accept-risk expose");
+        assertThat(services()).containsExactlyInAnyOrder("shop_web", "shop_new");
+    }
+
+    @Test
+    void asksIfAProtectedRouteLeavesItsHostBeforeThePublicOne() throws IOException {
+        writeAdminProject("staff", "");
+        edit("  web: {", "  web: {depends_on: [staff], ");
+        belt(0, "compose up -d");
+        edit("a.test", "b.test");
+
+        belt(10, "compose up -d -y");
+        assertThat(run.err).contains(QUESTION);
+    }
+
+    @Test
+    void putAsksBeforeItMovesAProtectedRoute() throws IOException {
+        belt(0, "network create -d overlay front");
+        String site = "\"belt.route.a.host\": \"a.test\"";
+        String admin =
+                site + ", \"belt.route.a.path\": \"/admin\", \"belt.route.a.allow\": \"10.0.0.1\"";
+        put(0, serviceJson("old", admin), serviceJson("web", site));
+
+        put(10, serviceJson("old", ""), serviceJson("new", admin));
+        assertThat(run.err).contains(QUESTION);
+    }
+
+    private static String serviceJson(String name, String labels) {
+        return """
+        "%s": {"Labels": {%s}, "TaskTemplate": {"ContainerSpec": {"Image": "hello"}, "Networks": [{"Target": "front"}]}}
+        """
+                .formatted(name, labels);
+    }
+
+    private void put(int exit, String... services) throws IOException {
+        Path file = folder.resolve("objects.json");
+        Files.writeString(file, "{\"services\": {%s}}".formatted(String.join(",", services)));
+        belt(exit, "put -d -y " + file);
     }
 
     @Test

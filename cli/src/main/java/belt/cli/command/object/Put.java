@@ -56,6 +56,7 @@ final class Put implements Command {
                         new ApplicationsWiring(call.invocation())
                                 .confirmInheritedPorts(
                                         plan.stack().services().toList(), call.risks()))
+                .guarded(() -> deployment.confirmRoutes(call.risks()))
                 .guarded(guard::confirm)
                 .run(() -> {
                     plan.run(deployment, apis);

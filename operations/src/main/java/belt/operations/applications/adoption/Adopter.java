@@ -26,6 +26,7 @@ import belt.operations.applications.service.ServiceProblem;
 import belt.operations.applications.stack.LiveStack;
 import belt.operations.applications.stack.NetworkStep;
 import belt.operations.applications.stack.Ownership;
+import belt.operations.applications.stack.RouteExposure;
 import belt.operations.applications.stack.ServiceStep;
 import belt.operations.applications.stack.StackPlan;
 import belt.operations.applications.stack.StackProblem;
@@ -315,7 +316,9 @@ public final class Adopter {
                                 stored.filter(_ -> hasHistory)
                                         .map(releases -> releases.withDeployment(RandomId.next())));
         LiveStack created = LiveStack.of(manager).of(name);
-        created.services().forEach(service -> manager.services().remove(service.id()));
+        created.services().stream()
+                .sorted(RouteExposure.removalOrder())
+                .forEach(service -> manager.services().remove(service.id()));
         for (NetworkSummary network : created.networks()) {
             retry(REMOVAL_TIMEOUT, () -> manager.networks().remove(network.id()));
         }

@@ -55,10 +55,15 @@ public final class Deployment {
     /// Asks for the risk `data-loss` if a service would see other data than before, and for `expose` if a protected address would
     /// fall to another route. Call this after {@link #prepare}.
     public void confirmRisks(Risks risks) throws InterruptedException {
-        RouteExposure.confirm(openedRoutes, risks);
+        confirmRoutes(risks);
         if (nodes.exist()) {
             run.confirmDataChanges(plans, change -> risks.acceptByName(change, Risk.DATA_LOSS));
         }
+    }
+
+    /// The part of {@link #confirmRisks} that does not depend on {@link #prepare}.
+    public void confirmRoutes(Risks risks) {
+        RouteExposure.confirm(openedRoutes, risks);
     }
 
     /// @param plan one of the checked plans
@@ -67,6 +72,9 @@ public final class Deployment {
             throws InterruptedException {
         if (!plans.contains(plan)) {
             throw new BeltException.Bug("the plan of stack " + plan.stack() + " was not checked");
+        }
+        if (opensRoutes()) {
+            run.keepProtectedServices();
         }
         Optional<Adoption> adoption = Adoption.findIn(plan);
         if (adoption.isPresent()) {

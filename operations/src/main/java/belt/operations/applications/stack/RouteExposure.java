@@ -105,13 +105,14 @@ public final class RouteExposure {
 
     private static Stream<Place> openedIn(
             List<Route> state, List<Route> first, List<Route> intended) {
+        Predicate<Place> weakerThanFirst = changes(first, state, RouteExposure::admitsOthers);
+        Predicate<Place> weakerThanIntended = changes(intended, state, RouteExposure::admitsOthers);
         return Stream.concat(
                         affectedPlaces(first, state, List.of()),
                         affectedPlaces(intended, state, List.of()))
-                .filter(changes(intended, state, RouteExposure::admitsOthers))
-                .filter(
-                        changes(first, state, RouteExposure::admitsOthers)
-                                .or(place -> findServing(first, place).isEmpty()));
+                .filter(weakerThanFirst.or(weakerThanIntended))
+                .filter(weakerThanFirst.or(place -> findServing(first, place).isEmpty()))
+                .filter(weakerThanIntended.or(place -> findServing(intended, place).isEmpty()));
     }
 
     /// Whether the routes of `service` would serve a protected address of `guard` to other clients if `guard` did not exist.

@@ -145,6 +145,7 @@ public sealed interface ServiceStep extends StackStep {
                 var _ = run.findFirstNode(spec); // warns if data keeps its group apart
             }
             ServiceSpec wanted = ResourceKind.withFileIds(manager, file);
+            run.keepGuardsOf(spec);
             manager.services()
                     .change(
                             id,
@@ -156,7 +157,6 @@ public sealed interface ServiceStep extends StackStep {
                                         .spec();
                             },
                             run.login(spec));
-            run.keepGuardsOf(spec);
         }
 
         @Override

@@ -50,6 +50,7 @@ public final class StackRun {
     private final ImageBuilds builds;
     private final Deque<Runnable> undo = new ArrayDeque<>();
     private final List<ServiceSpec> createdServices = new ArrayList<>();
+    private boolean keepsProtected;
 
     /// The images whose digests were unknown when the plan was made, by name.
     private final Map<String, PinnedImage> pinned = new HashMap<>();
@@ -314,8 +315,16 @@ public final class StackRun {
         undo.clear();
     }
 
+    /// For plans that leave a protected route missing for a while. Removing the route's new service after a failure would reopen the gap.
+    public void keepProtectedServices() {
+        keepsProtected = true;
+    }
+
     void noteCreated(ServiceSpec service) {
         createdServices.add(service);
+        if (keepsProtected && RouteExposure.hasProtectedRoute(service)) {
+            keepCreated();
+        }
     }
 
     /// A failure does not revert an update, so the new services must stay if they keep a protected path from the updated one.
