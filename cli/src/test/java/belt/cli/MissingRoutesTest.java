@@ -3,6 +3,7 @@ package belt.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import belt.cli.fake.ServedCluster;
+import belt.client.HistoryEntry;
 import belt.client.ServiceSummary;
 import belt.daemon.testkit.FakeMachine;
 import java.io.IOException;
@@ -244,6 +245,69 @@ class MissingRoutesTest {
 
         belt(10, "compose up -d -y");
         assertThat(run.err).contains(QUESTION);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "path: /admin | path: /staff | 10",
+                "a.test, path | b.test, path | 10",
+                "allow: [10.0.0.1] | port: 80 | 0"
+            })
+    void asksIfAnEditLeavesAProtectedAddressToAnotherRoute(String before, String after, int exit)
+            throws IOException {
+        writeAdminProject("staff", "");
+        belt(0, "compose up -d");
+        edit(before, after);
+
+        belt(exit, "compose up -d -y");
+        assertThat(run.err.contains(QUESTION)).as(run.err).isEqualTo(exit == 10);
+        belt(0, "compose up -d -y --accept-risk expose");
+        belt(0, "compose up -d -y --force-recreate");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"compose up -d -y", "stack deploy -d -y shop"})
+    void asksIfTheProtectedServiceIsInAnInactiveProfile(String deployment) throws IOException {
+        writeAdminProject("staff", "");
+        edit("  staff:\n", "  staff:\n    profiles: [ops]\n");
+
+        belt(10, deployment);
+        assertThat(run.err).contains(QUESTION);
+        run.env.put("COMPOSE_PROFILES", "ops");
+        belt(0, deployment);
+        run.env.remove("COMPOSE_PROFILES");
+        edit("  web: {", "  web: {environment: [A=1], ");
+        belt(0, deployment);
+    }
+
+    @Test
+    void ignoresInvalidRoutesInAnInactiveProfile() throws IOException {
+        writeAdminProject("staff", "");
+        edit("  staff:\n", "  staff:\n    profiles: [ops]\n");
+        edit("allow: [10.0.0.1]", "basic_auth: undefined");
+
+        belt(0, "compose up -d -y");
+        assertThat(services()).containsExactly("shop_web");
+    }
+
+    @Test
+    void undoAsksBeforeItRecreatesOnlyThePublicService() throws IOException {
+        writeAdminProject("staff", "");
+        belt(0, "compose up -d");
+        belt(0, "service rm shop_web shop_staff");
+        long last =
+                world.served().nodes().api().system().history().stream()
+                        .mapToLong(HistoryEntry::number)
+                        .max()
+                        .orElseThrow();
+
+        belt(10, "undo -y " + (last - 1));
+        assertThat(run.err).contains(QUESTION);
+        belt(0, "undo -y " + last);
+        belt(0, "undo -y " + (last - 1));
+        assertThat(services()).containsExactlyInAnyOrder("shop_web", "shop_staff");
     }
 
     @Test

@@ -1,13 +1,18 @@
 package belt.cli.command;
 
 import belt.client.ClusterClient;
+import belt.client.HistoryEntry;
 import belt.client.ServiceSummary;
 import belt.model.Dialect;
+import belt.model.Edit;
 import belt.model.ServiceSpec;
+import belt.model.route.Route;
 import belt.operations.applications.stack.RollbackChecks;
 import belt.operations.applications.stack.RouteExposure;
+import belt.operations.applications.stack.ServiceStep;
 import belt.operations.applications.stack.StackPlan;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Asks before `belt undo`, `belt op cancel` or a removal makes a service reachable by more clients.
@@ -25,7 +30,26 @@ public final class ExposureGuard {
                     new StackPlan(
                             "", plans.stream().flatMap(plan -> plan.steps().stream()).toList());
             RouteExposure.confirm(
-                    all.openedRoutes(List.of(), client.services()::list), call.risks());
+                    all.openedRoutes(List.of(), List.of(), client.services()::list), call.risks());
+        }
+    }
+
+    /// Asks if a recreated service would receive the requests of a protected route that was removed after it.
+    ///
+    /// @param later the changes since the service was removed
+    public static void confirmRecreation(
+            Call call, ClusterClient client, ServiceSpec restored, Stream<HistoryEntry> later) {
+        if (restored.hasRoutes()) {
+            List<Route> expected =
+                    later.flatMap(entry ->
+                                    entry.edit() instanceof Edit.OfService edit
+                                            ? Stream.ofNullable(edit.before())
+                                            : Stream.<ServiceSpec>empty())
+                            .flatMap(spec -> spec.routes().stream())
+                            .toList();
+            var plan = new StackPlan("", List.of(new ServiceStep.CreateService(restored)));
+            RouteExposure.confirm(
+                    plan.openedRoutes(List.of(), expected, client.services()::list), call.risks());
         }
     }
 

@@ -5,6 +5,7 @@ import belt.client.PublishedPort;
 import belt.core.BeltException;
 import belt.model.ServiceSpec;
 import belt.model.image.ClusterImage;
+import belt.model.route.Route;
 import belt.operations.access.api.Apis;
 import belt.operations.applications.compose.Compose;
 import belt.operations.applications.compose.ComposeFiles;
@@ -186,6 +187,10 @@ public final class ComposePart {
                         file.services().stream().map(ClusterFile.Service::wanted),
                         spec.stream().flatMap(stack -> stack.services().values().stream()))
                 .toList();
+    }
+
+    List<Route> inactiveRoutes() {
+        return spec.map(stack -> stack.source().inactiveRoutes()).orElse(List.of());
     }
 
     /// Names of all services: the file's own and the stack's.

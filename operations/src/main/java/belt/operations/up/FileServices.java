@@ -57,6 +57,7 @@ final class FileServices {
                         references(specs.values()),
                         unclaimed,
                         List.of(),
+                        List.of(),
                         new PartialOwnership(given)));
     }
 

@@ -70,7 +70,11 @@ public final class UpWiring {
         }
         return applications
                 .deployer(compose.logins())
-                .check(plan.servicePlans(), compose.definedServices(), plan.nodes());
+                .check(
+                        plan.servicePlans(),
+                        compose.definedServices(),
+                        compose.inactiveRoutes(),
+                        plan.nodes());
     }
 
     public Teardown teardown(Progress progress) {

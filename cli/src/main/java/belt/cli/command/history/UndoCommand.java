@@ -80,7 +80,7 @@ final class UndoCommand implements Command {
                 .showing(call.out()::applied)
                 .guarded(guard::confirm)
                 .guarded(() -> confirmRisks(call, client, undo.entry()))
-                .guarded(() -> confirmExposure(call, client, undo.entry()))
+                .guarded(() -> confirmExposure(call, client, undo.entry(), history))
                 .asking(
                         "Undo change %d, '%s' by %s?"
                                 .formatted(
@@ -95,9 +95,18 @@ final class UndoCommand implements Command {
                 });
     }
 
-    private static void confirmExposure(Call call, ClusterClient client, HistoryEntry entry) {
+    private static void confirmExposure(
+            Call call, ClusterClient client, HistoryEntry entry, List<HistoryEntry> history) {
         if (entry.edit() instanceof Edit.OfService edit) {
-            ExposureGuard.confirm(call, client, edit.after(), edit.before());
+            ServiceSpec before = edit.before();
+            ExposureGuard.confirm(call, client, edit.after(), before);
+            if (before != null && edit.after() == null) {
+                ExposureGuard.confirmRecreation(
+                        call,
+                        client,
+                        before,
+                        history.stream().filter(each -> each.number() > entry.number()));
+            }
         }
     }
 

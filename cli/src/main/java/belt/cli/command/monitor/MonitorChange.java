@@ -25,8 +25,7 @@ record MonitorChange(StackPlan plan, Optional<String> push, List<RuleChange> rul
     ///
     /// @param then follows the change
     int run(Call call, Apis apis, Execution.Step then) throws InterruptedException {
-        Deployment deployment =
-                new ApplicationsWiring(call.invocation()).deployer().check(plan, List.of());
+        Deployment deployment = new ApplicationsWiring(call.invocation()).deployer().check(plan);
         var changes = new ArrayList<>(plan.planned());
         push.ifPresent(url -> changes.add(MonitorPush.planned(call, Action.UPDATE, url)));
         rules.stream()

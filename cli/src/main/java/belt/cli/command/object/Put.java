@@ -19,7 +19,6 @@ import belt.operations.applications.object.ObjectPlan;
 import belt.operations.applications.object.ObjectProblem;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.util.List;
 
 /// `belt put`.
 final class Put implements Command {
@@ -47,7 +46,7 @@ final class Put implements Command {
         Apis apis = call.apis();
         ObjectPlan plan = ObjectPlan.of(objects, apis.manager().client());
         Deployment deployment =
-                new ApplicationsWiring(call.invocation()).deployer().check(plan.stack(), List.of());
+                new ApplicationsWiring(call.invocation()).deployer().check(plan.stack());
         var guard = new RelocationGuard(call, plan.relocation(apis.manager().client()));
         return Execution.of(call, plan.planned())
                 .unlessUnchanged(call.out()::nothingToDo)

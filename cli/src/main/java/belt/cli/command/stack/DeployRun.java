@@ -59,8 +59,7 @@ public final class DeployRun {
     int run(UnaryOperator<Execution> questions, Execution.Work afterwards)
             throws InterruptedException {
         var applications = new ApplicationsWiring(call.invocation());
-        Deployment deployment =
-                applications.deployer(logins).check(plan, stack.services().values());
+        Deployment deployment = applications.deployer(logins).check(plan, stack);
         var guard = new RelocationGuard(call, plan.relocation(call.apis().recentManager()));
         // A plan in the first format lists no firewall changes, so it opens no ports.
         // Consent to an unprotected route must not open ports that were left closed.

@@ -1,11 +1,13 @@
 package belt.operations.applications.compose;
 
 import belt.client.JsonObject;
+import belt.core.BeltException;
 import belt.model.Dialect.Rule;
 import belt.model.FileKind;
 import belt.model.FileSpec;
 import belt.model.NetworkSpec;
 import belt.model.ServiceSpec;
+import belt.model.route.Route;
 import belt.operations.applications.bind.Bind;
 import belt.operations.applications.image.BuildSource;
 import belt.operations.applications.image.Checkout;
@@ -30,6 +32,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /// Converts merged compose files to a {@link StackSpec}. The files' untyped tree ends here.
 public final class ProjectConverter {
@@ -116,8 +119,23 @@ public final class ProjectConverter {
                         new BindConverter(compose).rootPaths(services.values()),
                         external,
                         volumes.optedOut(),
+                        compose.inactive().entrySet().stream()
+                                .flatMap(each -> inactiveRoutes(each.getKey(), each.getValue()))
+                                .toList(),
                         List.copyOf(notices),
                         Ownership.WHOLE));
+    }
+
+    /// A mistake in a service that is not deployed must not stop the others, so such a service has no routes.
+    private Stream<Route> inactiveRoutes(String key, JsonObject service) {
+        try {
+            var labels = new HashMap<>(service.object("deploy").textMap("labels"));
+            labels.putAll(
+                    new ExtensionLabels(names, key, service.object(ExtensionKeys.KEY)).convert());
+            return Route.of(labels).stream();
+        } catch (BeltException.InvalidInput | IllegalArgumentException _) {
+            return Stream.empty();
+        }
     }
 
     private List<Bind> binds() {

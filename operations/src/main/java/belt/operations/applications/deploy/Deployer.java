@@ -4,16 +4,19 @@ import belt.client.ClusterClient;
 import belt.client.ServiceSummary;
 import belt.core.BeltException;
 import belt.model.ServiceSpec;
+import belt.model.route.Route;
 import belt.operations.access.api.Apis;
 import belt.operations.applications.adoption.Adopter;
 import belt.operations.applications.adoption.Adoption;
 import belt.operations.applications.image.ImageBuilds;
 import belt.operations.applications.stack.StackPlan;
 import belt.operations.applications.stack.StackRun;
+import belt.operations.applications.stack.StackSpec;
 import belt.operations.workspace.invocation.Reporter;
 import belt.operations.workspace.state.Access;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Supplier;
 
 /// Checks plans against the cluster. Only the resulting {@link Deployment} executes them, so no command can skip a check.
@@ -54,21 +57,31 @@ public final class Deployer {
 
     /// Checks and executes a plan that needs no further confirmation.
     public void deploy(StackPlan plan) throws InterruptedException {
-        check(plan, List.of()).execute(plan, List.of());
+        check(plan).execute(plan, List.of());
     }
 
-    public Deployment check(StackPlan plan, Collection<ServiceSpec> defined)
-            throws InterruptedException {
+    /// For a plan that comes from no Compose file.
+    public Deployment check(StackPlan plan) throws InterruptedException {
+        return check(plan, StackSpec.ofObjects(Map.of(), Map.of()));
+    }
+
+    public Deployment check(StackPlan plan, StackSpec stack) throws InterruptedException {
+        Collection<ServiceSpec> defined = stack.services().values();
         recovery.check(defined);
-        return check(List.of(plan), defined, Nodes.UNCHANGED);
+        return check(List.of(plan), defined, stack.source().inactiveRoutes(), Nodes.UNCHANGED);
     }
 
     /// Changes nothing.
     ///
     /// @param plans in the order of execution
     /// @param defined the services of the files, including the unchanged ones
+    /// @param inactiveRoutes the routes of the services whose profiles are not enabled
     /// @throws BeltException if the cluster would reject a step
-    public Deployment check(List<StackPlan> plans, Collection<ServiceSpec> defined, Nodes nodes)
+    public Deployment check(
+            List<StackPlan> plans,
+            Collection<ServiceSpec> defined,
+            List<Route> inactiveRoutes,
+            Nodes nodes)
             throws InterruptedException {
         var all = new StackPlan("", plans.stream().flatMap(plan -> plan.steps().stream()).toList());
         Adoption.findIn(all).ifPresent(adoption -> adoption.requireWhole(all));
@@ -89,7 +102,8 @@ public final class Deployer {
                 builds.check(all.builds());
             }
         }
-        return new Deployment(plans, runs.get(), nodes, adopter, all.openedRoutes(defined, live));
+        return new Deployment(
+                plans, runs.get(), nodes, adopter, all.openedRoutes(defined, inactiveRoutes, live));
     }
 
     /// Any role may preview a deployment, so a dry run only warns.

@@ -14,7 +14,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
@@ -64,11 +63,20 @@ public final class RouteExposure {
 
     /// The addresses that a less protected route newly serves after one of the steps, because their own route is missing.
     ///
-    /// A route is missing before its service is created, after that service is removed, and while it moves to another service.
+    /// A route is missing before its service is created, while it moves to another service, and after it is removed.
     ///
     /// @param defined the services of the files, including those that the steps leave for a later command
+    /// @param expected further routes that belong with these services
     static List<String> openedBy(
-            StackPlan plan, Collection<ServiceSpec> defined, List<ServiceSpec> cluster) {
+            StackPlan plan,
+            Collection<ServiceSpec> defined,
+            List<Route> expected,
+            List<ServiceSpec> cluster) {
+        if (expected.isEmpty()
+                && Stream.concat(plan.services(), Stream.concat(defined.stream(), cluster.stream()))
+                        .noneMatch(RouteExposure::hasProtectedRoute)) {
+            return List.of();
+        }
         var services = new HashMap<String, ServiceSpec>();
         cluster.forEach(spec -> services.put(spec.name(), spec));
         List<Route> first = routes(cluster.stream());
@@ -85,20 +93,18 @@ public final class RouteExposure {
                 .filter(spec -> !deployed.contains(spec.name()))
                 .forEach(spec -> services.put(spec.name(), spec));
         // A rollback checks its result with opened().
-        Set<String> removed = plan.isRollback() ? Set.of() : plan.removed();
+        List<Route> former = plan.isRollback() ? List.of() : first;
         List<Route> intended =
-                withProtected(
-                        routes(services.values().stream()),
-                        routes(cluster.stream().filter(spec -> removed.contains(spec.name()))));
+                withProtected(routes(services.values().stream()), concat(former, expected));
         return addresses(states.stream().flatMap(state -> openedIn(state, first, intended)));
     }
 
-    /// Adds the protected ones of the former routes, unless another route has their host and path.
-    private static List<Route> withProtected(List<Route> routes, List<Route> former) {
+    /// Adds the protected ones of the other routes, unless their host and path are taken.
+    private static List<Route> withProtected(List<Route> routes, List<Route> others) {
         List<String> taken = routes.stream().map(Route::place).toList();
         return concat(
                 routes,
-                former.stream()
+                others.stream()
                         .filter(route -> route.isProtected() && !taken.contains(route.place()))
                         .toList());
     }

@@ -7,6 +7,7 @@ import belt.core.StackLabel;
 import belt.model.ServiceSpec;
 import belt.model.ServiceVolumes;
 import belt.model.TaskBudget;
+import belt.model.route.Route;
 import belt.operations.access.api.Apis;
 import belt.operations.applications.image.ServiceBuild;
 import belt.operations.applications.relocation.Forecast;
@@ -184,16 +185,17 @@ public record StackPlan(String stack, List<StackStep> steps) implements Plan<Sta
     /// The protected addresses that a less protected route serves during or after the steps.
     ///
     /// @param defined the stack's services, including the unchanged ones
+    /// @param expected further routes that belong with these services, but may be missing from the cluster
     /// @param live reads the cluster's services
     public List<String> openedRoutes(
-            Collection<ServiceSpec> defined, Supplier<List<ServiceSummary>> live) {
-        boolean protects =
-                Stream.concat(services(), defined.stream())
-                        .anyMatch(RouteExposure::hasProtectedRoute);
-        return (protects && changes()) || !removed().isEmpty()
-                ? RouteExposure.openedBy(
-                        this, defined, live.get().stream().map(ServiceSummary::spec).toList())
-                : List.of();
+            Collection<ServiceSpec> defined,
+            List<Route> expected,
+            Supplier<List<ServiceSummary>> live) {
+        if (services().findAny().isEmpty() && removed().isEmpty()) {
+            return List.of();
+        }
+        return RouteExposure.openedBy(
+                this, defined, expected, live.get().stream().map(ServiceSummary::spec).toList());
     }
 
     public boolean isRollback() {

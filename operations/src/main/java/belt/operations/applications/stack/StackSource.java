@@ -1,5 +1,6 @@
 package belt.operations.applications.stack;
 
+import belt.model.route.Route;
 import belt.operations.applications.bind.Bind;
 import belt.operations.applications.image.ServiceBuild;
 import belt.operations.applications.service.Dependency;
@@ -18,6 +19,7 @@ import java.util.stream.Collectors;
 /// @param rootPaths for each bind source that depends on the home directory, the path that it has for root
 /// @param external the objects that the stack uses but does not create
 /// @param unclaimed the volumes that opt out of default claims
+/// @param inactiveRoutes the routes of the services whose profiles are not enabled
 /// @param notices warnings for the operator
 /// @param ownership how much of an existing service the files control
 public record StackSource(
@@ -29,6 +31,7 @@ public record StackSource(
         Map<String, String> rootPaths,
         Set<ObjectName> external,
         Set<String> unclaimed,
+        List<Route> inactiveRoutes,
         List<String> notices,
         Ownership ownership) {
     static final StackSource NONE = ofDependencies(Map.of());
@@ -44,6 +47,7 @@ public record StackSource(
                 Map.of(),
                 Set.of(),
                 Set.of(),
+                List.of(),
                 List.of(),
                 Ownership.WHOLE);
     }
@@ -62,6 +66,7 @@ public record StackSource(
                 rootPaths,
                 external,
                 unclaimed,
+                inactiveRoutes,
                 notices,
                 ownership);
     }
@@ -76,6 +81,7 @@ public record StackSource(
                 rootPaths,
                 external,
                 unclaimed,
+                inactiveRoutes,
                 notices,
                 ownership);
     }
@@ -90,6 +96,7 @@ public record StackSource(
                 rootPaths,
                 external,
                 unclaimed,
+                inactiveRoutes,
                 notices,
                 ownership);
     }
