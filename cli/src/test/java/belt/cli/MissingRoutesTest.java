@@ -293,10 +293,38 @@ class MissingRoutesTest {
     }
 
     @Test
-    void undoAsksBeforeItRecreatesOnlyThePublicService() throws IOException {
+    void changesPasswordsThatAnInactiveProfileSharesWithoutAsking() throws IOException {
+        Files.writeString(
+                folder.resolve("compose.yaml"),
+                """
+                name: shop
+                secrets: {staff: {file: users}}
+                services:
+                  web: {image: belt.internal/web:1, x-belt: {routes: [{host: a.test, https: false, basic_auth: staff}]}}
+                  tools:
+                    image: belt.internal/web:1
+                    profiles: [ops]
+                    x-belt: {routes: [{host: a.test, path: /admin, https: false, basic_auth: staff}]}
+                """);
+        for (String hash : List.of("a", "b")) {
+            Files.writeString(folder.resolve("users"), "ada:$6$salt$" + hash.repeat(86) + "\n");
+            belt(0, "compose up -d -y");
+        }
+        belt(0, "secret ls");
+        assertThat(run.out).contains("shop_staff.v2");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "service rm shop_web",
+                "service update -d --label-rm belt.route.1.host --label-rm belt.route.1.https shop_web"
+            })
+    void undoAsksBeforeItRestoresOnlyThePublicRoute(String removal) throws IOException {
         writeAdminProject("staff", "");
         belt(0, "compose up -d");
-        belt(0, "service rm shop_web shop_staff");
+        belt(0, removal);
+        belt(0, "service rm shop_staff");
         long last =
                 world.served().nodes().api().system().history().stream()
                         .mapToLong(HistoryEntry::number)

@@ -34,19 +34,21 @@ public final class ExposureGuard {
         }
     }
 
-    /// Asks if a recreated service would receive the requests of a protected route that was removed after it.
+    /// Asks if a restored route would receive the requests of a protected route that was removed after it.
     ///
-    /// @param later the changes since the service was removed
-    public static void confirmRecreation(
+    /// @param later the changes since the service last had this spec
+    public static void confirmRestoredRoutes(
             Call call, ClusterClient client, ServiceSpec restored, Stream<HistoryEntry> later) {
-        if (restored.hasRoutes()) {
-            List<Route> expected =
-                    later.flatMap(entry ->
-                                    entry.edit() instanceof Edit.OfService edit
-                                            ? Stream.ofNullable(edit.before())
-                                            : Stream.<ServiceSpec>empty())
-                            .flatMap(spec -> spec.routes().stream())
-                            .toList();
+        List<Route> expected =
+                later.flatMap(entry ->
+                                entry.edit() instanceof Edit.OfService edit
+                                        ? Stream.ofNullable(edit.before())
+                                        : Stream.<ServiceSpec>empty())
+                        .filter(spec -> !spec.name().equals(restored.name()))
+                        .flatMap(spec -> spec.routes().stream())
+                        .filter(Route::isProtected)
+                        .toList();
+        if (restored.hasRoutes() && !expected.isEmpty()) {
             var plan = new StackPlan("", List.of(new ServiceStep.CreateService(restored)));
             RouteExposure.confirm(
                     plan.openedRoutes(List.of(), expected, client.services()::list), call.risks());

@@ -100,8 +100,8 @@ final class UndoCommand implements Command {
         if (entry.edit() instanceof Edit.OfService edit) {
             ServiceSpec before = edit.before();
             ExposureGuard.confirm(call, client, edit.after(), before);
-            if (before != null && edit.after() == null) {
-                ExposureGuard.confirmRecreation(
+            if (before != null) {
+                ExposureGuard.confirmRestoredRoutes(
                         call,
                         client,
                         before,

@@ -117,6 +117,10 @@ final class FileVersions {
         return file.labels().getOrDefault(LABEL, file.name());
     }
 
+    static String withoutVersion(String name) {
+        return NUMBER.matcher(name).replaceFirst("");
+    }
+
     private static int number(SharedFile file) {
         Matcher number = NUMBER.matcher(file.name());
         return file.labels().containsKey(LABEL) && number.find()

@@ -284,11 +284,13 @@ public final class RouteExposure {
                         .isPresent();
     }
 
-    /// Unlike {@link #admitsMore}, this assumes that another password file has other users.
+    /// Unlike {@link #admitsMore}, this assumes that another password file has other users, unless it is a version of the same one.
     private static boolean admitsOthers(Route before, Route after) {
-        String passwords = before.protection().basicAuth();
+        String passwords = FileVersions.withoutVersion(before.protection().basicAuth());
         return admitsMore(before, after)
-                || (!passwords.isEmpty() && !passwords.equals(after.protection().basicAuth()));
+                || (!passwords.isEmpty()
+                        && !passwords.equals(
+                                FileVersions.withoutVersion(after.protection().basicAuth())));
     }
 
     private static boolean admitsMore(Route before, Route after) {
