@@ -66,10 +66,7 @@ record ContainerInputs(
     }
 
     Optional<IngressBypass> findBypass() throws InterruptedException {
-        boolean always = work.spec().dialect().has(Rule.PROJECT_DNS);
-        return plan().attachments().size() < 2 && !always
-                ? Optional.empty()
-                : IngressBypass.find(places(), always);
+        return IngressBypass.find(places(), work.spec().dialect().has(Rule.PROJECT_DNS));
     }
 
     Optional<NameFiles> nameFiles() {

@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
 
 /// The `/etc/hosts` and `/etc/resolv.conf` that replace the engine's in a container on `ingress` and another network. The engine treats
 /// `ingress` as an ordinary network, and would resolve names to addresses there, which no task can reach. Containers of Compose projects
-/// always get these files; see {@link IngressBypass#find}.
+/// and those that are only on internal networks also get these files; see {@link IngressBypass#find}.
 record NameFiles(Path directory, TaskId task) {
     private static final Logger LOG = LoggerFactory.getLogger(NameFiles.class);
     private static final List<String> NAMES = List.of("hosts", "resolv.conf");
