@@ -31,7 +31,8 @@ record IngressBypass(String ingress, List<String> own, String nameServer) {
         Optional<String> ingress =
                 findIpv4(addresses(places.stream().filter(place -> place.engine().ingress())));
         List<String> own = addresses(others.stream());
-        // Some engines with the fix for CVE-2024-29018 forward no query of a container without a default route.
+        // Some engines with the fix for CVE-2024-29018 forward no query of a container without a
+        // default route.
         boolean isolated = others.stream().allMatch(place -> place.engine().internal());
         if ((ingress.isEmpty() && !always && !isolated)
                 || findIpv4(own).isEmpty()

@@ -37,17 +37,17 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Names in containers that publish ports, with a real engine and name server. Two bridges of the engine stand for the cluster's networks.
+/// Names in containers that publish ports or have no default route, with a real engine and name server. Two bridges of the engine stand for the cluster's networks.
 class ContainerNamesIT {
     @TempDir private Path folder;
     private final NameIndex index = new NameIndex();
 
-    private record Bridges(Path directory) implements ContainerNetworks {
+    private record Bridges(Path directory, boolean internal) implements ContainerNetworks {
         @Override
         public EngineSide prepare(String network) {
             boolean ingress = network.equals("ingress");
             return new EngineSide(
-                    network, ingress, List.of(ingress ? "10.60.0.1" : "10.61.0.1"), false);
+                    network, ingress, List.of(ingress ? "10.60.0.1" : "10.61.0.1"), internal);
         }
 
         @Override
@@ -74,24 +74,25 @@ class ContainerNamesIT {
         Path home = Files.createTempDirectory("belt-engine-");
         PrivateEngine docker = PrivateEngine.start(home);
         Path files = folder.resolve("names");
-        try (var names = new NameServer(index, Directory.NONE, _ -> List.of(), new Random(1));
-                var node =
-                        new TestNode(
-                                folder,
-                                timer ->
-                                        new ContainerExecutor(
-                                                docker.engine,
-                                                Specs.NODE.id(),
-                                                new StartLimiter(4),
-                                                timer,
-                                                new Bridges(files)))) {
+        try (var names = nameServer();
+                var node = node(docker, new Bridges(files, /* internal= */ false))) {
             docker.docker("network", "create", "--subnet", "10.60.0.0/24", "ingress");
             docker.docker("network", "create", "--subnet", "10.61.0.0/24", "shop");
             var host =
                     NetNamespace.of(Long.parseLong(Files.readString(home.resolve("pid")).strip()));
             names.open(announce(), host);
-            run(node, "a", 11, "");
-            run(node, "b", 12, "peer-b");
+            run(
+                    node,
+                    "a",
+                    "",
+                    attachment("ingress", "10.60.0.11"),
+                    attachment("shop", "10.61.0.11"));
+            run(
+                    node,
+                    "b",
+                    "peer-b",
+                    attachment("ingress", "10.60.0.12"),
+                    attachment("shop", "10.61.0.12"));
 
             assertThat(inside(docker, "hostname -i")).isEqualTo("10.61.0.11");
             assertThat(inside(docker, "cat /etc/hosts")).contains("172.17.0.1\tnode");
@@ -126,12 +127,58 @@ class ContainerNamesIT {
         }
     }
 
+    @Test
+    void aTaskThatIsOnlyOnAnInternalNetworkResolvesTheClustersNames() throws Exception {
+        Needs.program("nft", "nftables");
+        Path home = Files.createTempDirectory("belt-engine-");
+        PrivateEngine docker = PrivateEngine.start(home);
+        try (var names = nameServer();
+                var node =
+                        node(docker, new Bridges(folder.resolve("names"), /* internal= */ true))) {
+            docker.docker("network", "create", "--internal", "--subnet", "10.61.0.0/24", "shop");
+            names.open(
+                    announce(),
+                    NetNamespace.of(Long.parseLong(Files.readString(home.resolve("pid")).strip())));
+            run(node, "a", "", attachment("shop", "10.61.0.11"));
+
+            // The engine does not know this name, because the task has no container on this node.
+            for (String server : List.of("", "127.0.0.11")) {
+                assertThat(inside(docker, "busybox nslookup -type=a peer-b. " + server))
+                        .contains("10.61.0.12");
+            }
+            node.remove("a");
+        } finally {
+            docker.stop();
+        }
+    }
+
+    private NameServer nameServer() {
+        return new NameServer(index, Directory.NONE, _ -> List.of(), new Random(1));
+    }
+
+    private TestNode node(PrivateEngine docker, Bridges networks) {
+        return new TestNode(
+                folder,
+                timer ->
+                        new ContainerExecutor(
+                                docker.engine,
+                                Specs.NODE.id(),
+                                new StartLimiter(4),
+                                timer,
+                                networks));
+    }
+
+    private static NetworkAttachment attachment(String network, String address) {
+        return new NetworkAttachment(network, List.of(address + "/24"));
+    }
+
     private static String inside(PrivateEngine docker, String command) throws InterruptedException {
         return docker.docker("exec", "-u", "7", "web.1.a", "sh", "-c", command).strip();
     }
 
     /// Its server listens only on the address of its host name.
-    private static void run(TestNode node, String task, int address, String hostname)
+    private static void run(
+            TestNode node, String task, String hostname, NetworkAttachment... attachments)
             throws InterruptedException {
         var check =
                 new Healthcheck(
@@ -155,14 +202,7 @@ class ContainerNamesIT {
                                                         "sh",
                                                         "-c",
                                                         "exec httpd -f -h /etc -p $(hostname -i):80"))),
-                Specs.task(
-                        task,
-                        TaskState.RUNNING,
-                        List.of(
-                                new NetworkAttachment(
-                                        "ingress", List.of("10.60.0." + address + "/24")),
-                                new NetworkAttachment(
-                                        "shop", List.of("10.61.0." + address + "/24")))));
+                Specs.task(task, TaskState.RUNNING, List.of(attachments)));
         node.await(task, TaskState.RUNNING);
     }
 
