@@ -22,6 +22,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Clock;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,6 +36,7 @@ import org.slf4j.LoggerFactory;
 /// A running daemon: creates its parts, connects them, and stops them in reverse order.
 public final class Daemon implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Daemon.class);
+    private static final Duration SLOW_START = Duration.ofMinutes(2);
 
     /// The file of the state's lock.
     static final String LOCK = "lock";
@@ -109,13 +111,16 @@ public final class Daemon implements AutoCloseable {
     static int runUntilStopped(DaemonConfig config) throws InterruptedException {
         var ended = new CompletableFuture<Integer>();
         SocketGroup.ensure();
-        var daemon =
-                new Daemon(
-                        config,
-                        (addresses, identity) -> new LocalRuntime(addresses, identity, true),
-                        why -> fail(why, ended),
-                        UnaryOperator.identity(),
-                        Clock.systemUTC());
+        Daemon daemon;
+        try (var _ = StartupWatch.begin(SLOW_START, LOG::warn)) {
+            daemon =
+                    new Daemon(
+                            config,
+                            (addresses, identity) -> new LocalRuntime(addresses, identity, true),
+                            why -> fail(why, ended),
+                            UnaryOperator.identity(),
+                            Clock.systemUTC());
+        }
         Thread.ofPlatform().name("spare-memory").daemon().start(new SpareMemory());
         Runtime.getRuntime()
                 .addShutdownHook(
