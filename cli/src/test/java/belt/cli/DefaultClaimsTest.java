@@ -3,6 +3,8 @@ package belt.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import belt.client.ClaimSummary;
+import belt.client.NodeSummary;
 import belt.daemon.testkit.Await;
 import belt.daemon.testkit.TestCluster;
 import belt.daemon.testkit.TestNode;
@@ -44,6 +46,7 @@ class DefaultClaimsTest {
               b: {image: b, volumes: ['data:/data'], depends_on: [a], deploy: {QUICK, placement: {constraints: [%s]}}}
             volumes: {data: {%s}}
             """;
+    private static final String NODE_PATH = "shop_bind-host-srv__my_20media";
 
     @TempDir private Path folder;
     private ServedWorld world;
@@ -138,6 +141,71 @@ class DefaultClaimsTest {
                         + first
                         + " shop_db");
         assertThat(holder()).isEqualTo(first);
+    }
+
+    /// Deploys a Compose service with a volume and a node path, and returns the other node.
+    private String deployWithNodePath(String volumeSettings) throws IOException {
+        Files.writeString(folder.resolve("key"), "password");
+        Files.writeString(
+                folder.resolve("compose.yaml"),
+                """
+                name: shop
+                services: {db: {image: db, volumes: ['data:/data', '/srv/my media/:/media']}}
+                volumes: {data: {x-belt: {%s}}}
+                secrets: {key: {file: key}}
+                """
+                        .formatted(volumeSettings));
+        belt(0, "compose up -d");
+        String holder = nodeOf("shop_db");
+        return nodes.api().nodes().list().stream()
+                .map(NodeSummary::hostname)
+                .filter(name -> !name.equals(holder))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    @Test
+    void noPlanOffersToCopyANodePath() throws IOException {
+        String other = deployWithNodePath("backup: {repository: /backups, password: key}");
+        String first = holder();
+
+        for (String line :
+                List.of(
+                        "volume move shop_data " + other,
+                        "volume move " + NODE_PATH + " " + other,
+                        "volume restore shop_data " + other,
+                        "node drain --move-volumes " + first)) {
+            belt(10, line + " --plan");
+            assertThat(run.out).as(line).isEmpty();
+            assertThat(run.err)
+                    .as(line)
+                    .contains(
+                            "volume.cannot-move", "belt volume restore " + NODE_PATH + " " + other);
+        }
+    }
+
+    @Test
+    void plansKnowThatANodePathHasAClaim() throws IOException {
+        String other = deployWithNodePath("");
+        String first = holder();
+
+        belt(10, "volume move -y --no-copy shop_data " + other);
+        assertThat(run.err).contains(NODE_PATH).doesNotContain("without a claim");
+
+        belt(0, "compose stop");
+        for (ClaimSummary claim : nodes.api().volumes().claims()) {
+            nodes.api().volumes().putClaim(claim, nodes.api().nodes().require(other), false);
+        }
+        belt(0, "compose start");
+        assertThat(nodeOf("shop_db")).isEqualTo(other);
+        Relocation loss =
+                Forecast.of(nodes.api())
+                        .remove(List.of(nodes.api().nodes().require(first)))
+                        .result();
+        assertThat(loss.data())
+                .filteredOn(each -> each.mount().type().equals("bind"))
+                .extracting(Relocation.Data::replaced)
+                .containsExactly(true);
     }
 
     @ParameterizedTest

@@ -1,5 +1,8 @@
 package belt.model;
 
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -61,6 +64,27 @@ public record ProjectMount(
     /// Whether a claim stands for a directory of its node rather than for a volume.
     public static boolean isNodePath(String claim) {
         return claim.contains(VOLUME_INFIX + "host-");
+    }
+
+    /// Whether a claim stands for a given absolute path of its node.
+    public static boolean isClaimFor(String claim, Path path) {
+        return path.isAbsolute()
+                && claim.endsWith(
+                        VOLUME_INFIX
+                                + "host-"
+                                + encode(path.getRoot().relativize(path.normalize())));
+    }
+
+    /// Converts a relative path to the last part of a volume name.
+    public static String encode(Path path) {
+        String encoded =
+                URLEncoder.encode(path.toString(), StandardCharsets.UTF_8)
+                        .replace("_", "%5F")
+                        .replace("*", "%2A")
+                        .replace("+", "%20")
+                        .replace("%2F", "__")
+                        .replace('%', '_');
+        return encoded.isEmpty() ? "." : encoded;
     }
 
     /// Identifies the files together with the rules by which they are applied.

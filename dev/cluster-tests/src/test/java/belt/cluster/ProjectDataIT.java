@@ -43,6 +43,7 @@ class ProjectDataIT extends SharedCluster {
 
     private static final String INSIDE = "belt compose exec -T app sh -c ";
     private static final String UPLOADS = "shop_bind-data-uploads";
+    private static final String MEDIA = "shop_bind-host-srv__my_20media";
     private static final String RESTORE =
             "belt volume restore -y --accept-risk data-loss " + UPLOADS;
 
@@ -117,6 +118,33 @@ class ProjectDataIT extends SharedCluster {
         sh.ok("belt compose down");
         prune("node1");
         sh.ok("belt compose up -d --pull never");
+        assertData();
+
+        moveNodePathThroughBackup();
+    }
+
+    /// Follows the advice that a refused move gives, from node1 to node2.
+    private void moveNodePathThroughBackup() throws InterruptedException {
+        sh.ok("belt start node2");
+        sh.await("belt node ls --format '{{.Status}}' | sort -u", "Ready");
+        sh.ok(INSIDE + "'for d in uploads media state; do echo $d >/$d/later; done'");
+        assertThat(sh.fails(10, "belt node drain -y --move-volumes node1"))
+                .contains("belt volume restore " + MEDIA + " node2");
+
+        sh.ssh("node2", "rm -r /srv/backups");
+        sh.ok(
+                """
+                belt compose stop
+                belt volume backup %1$s
+                belt scp -r node1:/srv/backups node2:/srv
+                belt volume restore -y --accept-risk data-loss %1$s node2
+                belt compose start
+                """
+                        .formatted(MEDIA));
+
+        assertThat(sh.ssh("node2", "cat '/srv/my media/later'")).isEqualTo("media");
+        assertThat(sh.ok(INSIDE + "'busybox cat /uploads/later /media/later /state/later'"))
+                .isEqualTo("uploads\nmedia\nstate");
         assertData();
     }
 

@@ -104,9 +104,7 @@ final class RestoreCommand implements Command {
                                                 "volume.restore-recreate",
                                                 "has no backup, and is recreated on {0}",
                                                 node.hostname())));
-        Stream<PlannedChange> moved =
-                restore.moved().stream()
-                        .map(each -> new VolumeMove(each, node.hostname()).planned());
+        Stream<PlannedChange> moved = restore.plannedMoves().stream().map(VolumeMove::planned);
         var request =
                 new VolumeRestore.Request(
                         List.of(call.get(snapshot).split(",")), call.has(allowEmpty));

@@ -2,7 +2,6 @@ package belt.operations.applications.bind;
 
 import belt.model.ProjectMount;
 import java.net.URLDecoder;
-import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -38,17 +37,6 @@ public record BindVolume(String stack, BindKind kind, Path path) {
     }
 
     public String name() {
-        String encoded =
-                URLEncoder.encode(path.toString(), StandardCharsets.UTF_8)
-                        .replace("_", "%5F")
-                        .replace("*", "%2A")
-                        .replace("+", "%20")
-                        .replace("%2F", "__")
-                        .replace('%', '_');
-        return stack
-                + ProjectMount.VOLUME_INFIX
-                + kind.word()
-                + "-"
-                + (encoded.isEmpty() ? "." : encoded);
+        return stack + ProjectMount.VOLUME_INFIX + kind.word() + "-" + ProjectMount.encode(path);
     }
 }

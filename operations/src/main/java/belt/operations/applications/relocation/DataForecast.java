@@ -86,10 +86,9 @@ final class DataForecast {
     }
 
     private boolean isClaimedElsewhere(LocalMount mount, PlannedService service, PlannedNode node) {
-        return claims.find(mount.source())
-                .filter(claim ->
-                        claim.holds(service.present()) && !claim.nodeId().equals(node.key()))
-                .isPresent();
+        return claims.of(mount)
+                .anyMatch(claim ->
+                        claim.holds(service.present()) && !claim.nodeId().equals(node.key()));
     }
 
     /// A node that leaves also takes along what ended tasks have written, and the data of services that can only have run there.

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The stored claims in a {@link Forecast}, and the services that they bind before and after the change. Not thread-safe.
@@ -74,6 +75,12 @@ final class ForecastClaims {
 
     Optional<ClaimSummary> find(String volume) {
         return Optional.ofNullable(claims.get(volume));
+    }
+
+    /// The claims for a volume or a node path. Several projects can claim the same path.
+    Stream<ClaimSummary> of(LocalMount mount) {
+        return Stream.concat(
+                find(mount.source()).stream(), claims.values().stream().filter(mount::isPathOf));
     }
 
     List<ClaimSummary> on(PlannedNode node) {

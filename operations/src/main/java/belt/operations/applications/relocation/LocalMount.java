@@ -4,8 +4,10 @@ import belt.client.ClaimSummary;
 import belt.client.ServiceSummary;
 import belt.core.ClaimLabel;
 import belt.model.Mount;
+import belt.model.ProjectMount;
 import belt.model.ServiceVolumes;
 import belt.model.TaskSpec;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -32,6 +34,13 @@ public record LocalMount(String type, String source) {
                             && claims.stream().noneMatch(claim -> claim.volume().equals(name));
                 })
                 .toList();
+    }
+
+    /// Whether this is a bind mount of the node path that a claim represents.
+    public boolean isPathOf(ClaimSummary claim) {
+        return type.equals("bind")
+                && ProjectMount.isNodePath(claim.volume())
+                && ProjectMount.isClaimFor(claim.volume(), Path.of(source));
     }
 
     /// With a value in the place of a template such as `{{.Task.Slot}}`.

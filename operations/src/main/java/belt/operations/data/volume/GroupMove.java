@@ -6,7 +6,6 @@ import belt.core.BeltException;
 import belt.core.ByteSize;
 import belt.core.StopRequest;
 import belt.model.LocalVolume;
-import belt.model.ProjectMount;
 import belt.model.StagedCopy;
 import belt.model.VolumeIdentity;
 import belt.operations.Progress;
@@ -116,17 +115,6 @@ public final class GroupMove {
 
     private void inspect(ClaimedVolume volume, boolean identities) throws InterruptedException {
         String name = volume.name();
-        if (ProjectMount.isNodePath(name)) {
-            throw new BeltException.Refused(
-                            VolumeProblem.CANNOT_MOVE,
-                            name
-                                    + " represents a bind-mounted directory on "
-                                    + source.name()
-                                    + ", which belt does not copy")
-                    .withDetail(
-                            "stop its services and copy the directory, and any volumes that they mount, yourself")
-                    .withRemedy("belt volume move --no-copy " + name + " " + target.name());
-        }
         requireClaimedCopy(volume);
         Optional<VolumeSummary> original = source.findVolume(name);
         Optional<VolumeSummary> other = target.findVolume(name);

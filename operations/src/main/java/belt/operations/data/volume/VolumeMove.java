@@ -7,6 +7,7 @@ import belt.client.ServiceSummary;
 import belt.core.BeltException;
 import belt.core.NaturalOrder;
 import belt.model.Availability;
+import belt.model.ProjectMount;
 import belt.model.RestartCondition;
 import belt.model.placement.HostGroup;
 import belt.operations.applications.relocation.LocalMount;
@@ -87,6 +88,7 @@ public record VolumeMove(ClaimedVolume volume, String to) {
                         .flatMap(volume -> volume.services().stream())
                         .flatMap(service ->
                                 LocalMount.unclaimed(service, claims).stream()
+                                        .filter(mount -> claims.stream().noneMatch(mount::isPathOf))
                                         .map(mount -> mount.text() + " of " + service.name()))
                         .distinct()
                         .toList();
@@ -134,7 +136,26 @@ public record VolumeMove(ClaimedVolume volume, String to) {
                                     + to)
                     .withRemedy("belt volume restore " + name + " " + to);
         }
+        requireCopyable();
         requireRestarts(volume);
+    }
+
+    /// @throws BeltException.Refused if the claim is for a path on the node, which only a backup can transfer
+    public void requireCopyable() {
+        String name = volume.name();
+        if (ProjectMount.isNodePath(name)) {
+            throw new BeltException.Refused(
+                            VolumeProblem.CANNOT_MOVE,
+                            name
+                                    + " represents a bind-mounted directory on "
+                                    + volume.claim().hostname()
+                                    + ", which belt does not copy")
+                    .withDetail(
+                            ("stop its services. If they have backups, run belt volume backup for each of their volumes and paths,"
+                                            + " then belt volume restore %s %s. Otherwise, copy the directory and the volumes yourself")
+                                    .formatted(name, to))
+                    .withRemedy("belt volume move --no-copy " + name + " " + to);
+        }
     }
 
     /// @throws BeltException.Refused if a service of the volume would stay stopped

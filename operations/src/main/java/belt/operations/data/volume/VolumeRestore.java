@@ -135,7 +135,16 @@ public final class VolumeRestore {
     }
 
     /// The volumes that are copied to the target as they are, because the tasks need some that this restore does not replace.
-    public List<ClaimedVolume> moved() {
+    ///
+    /// @throws BeltException.Refused if one cannot be copied
+    public List<VolumeMove> plannedMoves() {
+        List<VolumeMove> moves =
+                moved().stream().map(each -> new VolumeMove(each, target.hostname())).toList();
+        moves.forEach(VolumeMove::requireCopyable);
+        return moves;
+    }
+
+    private List<ClaimedVolume> moved() {
         List<String> affected = affected();
         Predicate<ClaimedVolume> kept =
                 each -> !each.equals(volume) && !affected.contains(each.name());
@@ -204,7 +213,7 @@ public final class VolumeRestore {
         if (!handovers.create(group, target).supportsIdentities()) {
             return runWithoutIdentities(snapshot);
         }
-        List<ClaimedVolume> moved = moved();
+        List<ClaimedVolume> moved = plannedMoves().stream().map(VolumeMove::volume).toList();
         moved.forEach(VolumeHandover::requireNotHeld);
         choose(job, list(job, snapshot), snapshot);
         for (ClaimedVolume other : group) {
