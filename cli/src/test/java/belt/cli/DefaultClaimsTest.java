@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import belt.client.ClaimSummary;
 import belt.client.NodeSummary;
 import belt.daemon.testkit.Await;
+import belt.daemon.testkit.FakeTask;
+import belt.daemon.testkit.FakeTasks;
 import belt.daemon.testkit.TestCluster;
 import belt.daemon.testkit.TestNode;
 import belt.model.ClaimChange;
@@ -13,15 +15,20 @@ import belt.model.LocalVolume;
 import belt.model.Mount;
 import belt.model.NodeId;
 import belt.model.NodeVolumes;
+import belt.model.ServiceId;
 import belt.model.ServiceSpec;
+import belt.model.UpdateStatus;
 import belt.model.VolumeIdentity;
 import belt.model.VolumeWriter;
 import belt.model.VolumeWriters;
 import belt.operations.applications.relocation.Forecast;
 import belt.operations.applications.relocation.Relocation;
+import belt.store.Action;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
@@ -141,6 +148,26 @@ class DefaultClaimsTest {
                         + first
                         + " shop_db");
         assertThat(holder()).isEqualTo(first);
+    }
+
+    @Test
+    void anUpdateThatPausedEarlierDoesNotFailADrain() throws IOException {
+        deploy(0, DB.formatted(""), "");
+        String first = holder();
+        var paused =
+                new UpdateStatus(UpdateStatus.State.PAUSED, Instant.now(), null, "update paused");
+        var id = new ServiceId(nodes.api().services().require("shop_db").id());
+        nodes.leader()
+                .manager()
+                .raft()
+                .propose(List.of(new Action.SetUpdateStatus(id, paused)))
+                .join();
+        nodes.tasks()
+                .slow(FakeTasks.Step.START, FakeTask.ofService("shop_db"), Duration.ofSeconds(2));
+
+        belt(0, "node drain --accept-risk data-loss " + first);
+
+        assertThat(nodeOf("shop_db")).isNotEqualTo(first);
     }
 
     /// Deploys a Compose service with a volume and a node path, and returns the other node.

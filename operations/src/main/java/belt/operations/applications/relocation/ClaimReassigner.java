@@ -6,7 +6,6 @@ import belt.client.NodeSummary;
 import belt.core.BeltException;
 import belt.model.ClaimChange;
 import belt.model.NodeId;
-import belt.operations.Progress;
 import belt.operations.access.api.Apis;
 import belt.operations.applications.service.Convergence;
 import belt.operations.applications.service.ServiceProblem;
@@ -43,7 +42,7 @@ public record ClaimReassigner(Apis apis, Reporter out, Convergence convergence) 
                         .distinct()
                         .toList();
         if (!services.isEmpty()) {
-            convergence.await(services, Progress.NONE, false);
+            convergence.awaitRestart(services);
         }
     }
 

@@ -32,7 +32,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// Waits until services match their spec and have stayed so for the monitor time, as the docker CLI counts.
@@ -89,7 +88,24 @@ public final class Convergence {
         var waits =
                 services.stream()
                         .map(name -> new Wait(name, unchanged ? now : Instant.MIN))
-                        .collect(Collectors.toCollection(ArrayList::new));
+                        .toList();
+        awaitAll(waits, progress, skipDownNodes);
+    }
+
+    /// Waits for services whose tasks start again without a change of their spec, for example on another node. An update that had
+    /// already paused does not end the wait while tasks are missing.
+    ///
+    /// @throws BeltException as {@link #await}
+    public void awaitRestart(List<String> services) throws InterruptedException {
+        awaitAll(
+                services.stream().map(name -> new Wait(name, Instant.MIN, true)).toList(),
+                Progress.NONE,
+                false);
+    }
+
+    private void awaitAll(List<Wait> all, Progress progress, boolean skipDownNodes)
+            throws InterruptedException {
+        var waits = new ArrayList<>(all);
         boolean converged =
                 polling.until(() -> {
                     ServicePoll poll = poll(waits.stream().map(wait -> wait.name).toList());
@@ -272,6 +288,7 @@ public final class Convergence {
         private final ServiceWatch watch = new ServiceWatch();
         private String name;
         private long mostRunning;
+        private boolean restarting;
 
         /// Whether its update was paused at every look, the first one too.
         private boolean pausedBefore = true;
@@ -283,8 +300,12 @@ public final class Convergence {
 
         /// @param begun tasks that had run for the monitor time by then are stable
         Wait(String service, Instant begun) {
+            this(service, begun, false);
+        }
 
+        Wait(String service, Instant begun, boolean restarting) {
             this.begun = begun;
+            this.restarting = restarting;
             this.name = service;
         }
 
@@ -314,7 +335,8 @@ public final class Convergence {
             last = tasks.text() + (hasError ? " (" + verdict.text() + ")" : "");
             // an update that had paused before is no failure once all tasks run as the spec says
             pausedBefore &= hasUpdateState(now, UpdateStatus.State.PAUSED);
-            if (verdict.cause().isPausedUpdate() && (!pausedBefore || !tasks.isComplete())) {
+            if (verdict.cause().isPausedUpdate()
+                    && !(pausedBefore && (tasks.isComplete() || isRestarting(poll)))) {
                 throw Stalled.paused(poll.client(), now, verdict.cause());
             }
             boolean complete = tasks.isComplete() && !isUpdating(now);
@@ -340,6 +362,17 @@ public final class Convergence {
                             : (isUpdating(now) ? "updating: " : "") + last);
             endIfFailing(poll, tasks, verdict, progress);
             return false;
+        }
+
+        /// Whether tasks of any spec were missing before this poll. The count from the previous poll decides, because a task can start
+        /// between the poll and a new count.
+        private boolean isRestarting(ServicePoll poll) {
+            if (!restarting) {
+                return false;
+            }
+            ServiceSummary counted = poll.client().services().requireAll(List.of(name)).getFirst();
+            restarting = counted.running() < counted.desired();
+            return true;
         }
 
         private boolean isDone(ServicePoll poll, ServiceSummary now, Progress progress) {

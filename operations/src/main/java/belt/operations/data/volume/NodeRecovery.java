@@ -9,7 +9,6 @@ import belt.model.NodeVolumes;
 import belt.model.backup.PowerOff;
 import belt.model.backup.RecoveryGroup;
 import belt.model.backup.VolumeRecovery;
-import belt.operations.Progress;
 import belt.operations.access.api.Apis;
 import belt.operations.access.api.Polling;
 import belt.operations.applications.service.Convergence;
@@ -173,7 +172,7 @@ public record NodeRecovery(
                         .distinct()
                         .toList();
         if (!services.isEmpty()) {
-            convergence.await(services, Progress.NONE, false);
+            convergence.awaitRestart(services);
         }
     }
 

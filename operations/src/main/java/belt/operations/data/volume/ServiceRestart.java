@@ -5,7 +5,6 @@ import belt.client.ServiceSummary;
 import belt.client.TaskSummary;
 import belt.core.BeltException;
 import belt.model.TaskState;
-import belt.operations.Progress;
 import belt.operations.access.api.Apis;
 import belt.operations.access.api.Polling;
 import belt.operations.applications.service.Convergence;
@@ -27,7 +26,7 @@ public record ServiceRestart(
                         .name("volume-downtime")
                         .start(() -> watchStart(services, group, target, startedAtNanos));
         try {
-            convergence.await(services, Progress.NONE, false);
+            convergence.awaitRestart(services);
             List<String> companions =
                     group.stream()
                             .filter(each ->
@@ -39,7 +38,7 @@ public record ServiceRestart(
                             .distinct()
                             .toList();
             if (!companions.isEmpty()) {
-                convergence.await(companions, Progress.NONE, false);
+                convergence.awaitRestart(companions);
             }
         } finally {
             watcher.interrupt();
