@@ -5,6 +5,7 @@ import belt.client.ClientProblem;
 import belt.client.ClusterClient;
 import belt.client.NodeSummary;
 import belt.core.BeltException;
+import belt.core.Deadline;
 import belt.model.ComposeContainer;
 import belt.model.NodeVolumes;
 import belt.model.ProjectMount;
@@ -25,6 +26,7 @@ import belt.operations.applications.stack.StackProblem;
 import belt.operations.applications.stack.StackSpec;
 import belt.operations.workspace.invocation.Reporter;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -44,6 +46,7 @@ public record ExistingProject(String name, NodeSummary node, List<ComposeContain
 
     private static final int MAX_SURVEYED = 100;
     private static final int ATTEMPTS = 3;
+    private static final Duration RECONNECT_PAUSE = Duration.ofSeconds(1);
 
     /// Asks the nodes, unless the cluster already runs the project. Changes nothing.
     ///
@@ -54,7 +57,8 @@ public record ExistingProject(String name, NodeSummary node, List<ComposeContain
             StackSpec spec,
             LiveStack live,
             Set<String> inactive,
-            Reporter out) {
+            Reporter out)
+            throws InterruptedException {
         String name = spec.name();
         Optional<OpenAdoption> open = manager.resources().find(OpenAdoption.KIND, name);
         if (open.isEmpty() && !live.of(name).services().isEmpty()) {
@@ -103,7 +107,8 @@ public record ExistingProject(String name, NodeSummary node, List<ComposeContain
     ///
     /// @throws BeltException.Refused if it runs under another name and writes to the same paths
     static boolean exists(
-            ClusterClient manager, String name, List<ServiceSpec> services, Reporter out) {
+            ClusterClient manager, String name, List<ServiceSpec> services, Reporter out)
+            throws InterruptedException {
         List<ExistingProject> all = survey(manager, name, manager.nodes().list());
         if (all.stream().anyMatch(each -> each.name().equals(name))) {
             return true;
@@ -179,7 +184,8 @@ public record ExistingProject(String name, NodeSummary node, List<ComposeContain
     }
 
     /// Undoing an adoption without the old containers would leave nothing running, and detach the bind directories.
-    static void requireContainers(ClusterClient manager, String name, NodeSummary node) {
+    static void requireContainers(ClusterClient manager, String name, NodeSummary node)
+            throws InterruptedException {
         NodeVolumes answer = ask(manager, List.of(node)).get(node.id());
         if (answer != null
                 && !byProject(answer).containsKey(name)
@@ -192,7 +198,8 @@ public record ExistingProject(String name, NodeSummary node, List<ComposeContain
         }
     }
 
-    private static ExistingProject resume(ClusterClient manager, String name, NodeSummary node) {
+    private static ExistingProject resume(ClusterClient manager, String name, NodeSummary node)
+            throws InterruptedException {
         NodeVolumes answer = ask(manager, List.of(node)).get(node.id());
         if (answer == null) {
             throw new BeltException.Unreachable(
@@ -206,7 +213,8 @@ public record ExistingProject(String name, NodeSummary node, List<ComposeContain
 
     /// In a large cluster, only nodes that have reported data are asked.
     private static List<ExistingProject> survey(
-            ClusterClient manager, String project, List<NodeSummary> nodes) {
+            ClusterClient manager, String project, List<NodeSummary> nodes)
+            throws InterruptedException {
         Map<String, NodeVolumes> reports =
                 nodes.size() <= MAX_SURVEYED ? Map.of() : manager.volumes().reported();
         List<NodeSummary> asked =
@@ -239,10 +247,17 @@ public record ExistingProject(String name, NodeSummary node, List<ComposeContain
         return found;
     }
 
-    /// A busy node can miss the survey's deadline.
-    private static Map<String, NodeVolumes> ask(ClusterClient manager, List<NodeSummary> nodes) {
+    /// A busy node can miss the survey's deadline. The leader omits a node that is reconnecting at once, so the attempts need a pause.
+    private static Map<String, NodeVolumes> ask(ClusterClient manager, List<NodeSummary> nodes)
+            throws InterruptedException {
         var answers = new HashMap<String, NodeVolumes>();
         for (int attempt = 0; attempt < ATTEMPTS && answers.size() < nodes.size(); attempt++) {
+            if (attempt > 0
+                    && nodes.stream()
+                            .anyMatch(node ->
+                                    node.knowsVolumes() && !answers.containsKey(node.id()))) {
+                boolean _ = Deadline.in(RECONNECT_PAUSE).pause(RECONNECT_PAUSE);
+            }
             answers.putAll(
                     manager.volumes()
                             .survey(
