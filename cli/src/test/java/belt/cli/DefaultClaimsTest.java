@@ -32,6 +32,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -39,6 +40,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Default claims from deployment to node removal, in a real cluster.
@@ -150,12 +152,12 @@ class DefaultClaimsTest {
         assertThat(holder()).isEqualTo(first);
     }
 
-    @Test
-    void anUpdateThatPausedEarlierDoesNotFailADrain() throws IOException {
+    @ParameterizedTest
+    @EnumSource(names = {"PAUSED", "ROLLBACK_PAUSED"})
+    void anUpdateThatPausedEarlierDoesNotFailADrain(UpdateStatus.State state) throws IOException {
         deploy(0, DB.formatted(""), "");
         String first = holder();
-        var paused =
-                new UpdateStatus(UpdateStatus.State.PAUSED, Instant.now(), null, "update paused");
+        var paused = new UpdateStatus(state, Instant.now(), null, "update paused");
         var id = new ServiceId(nodes.api().services().require("shop_db").id());
         nodes.leader()
                 .manager()
@@ -168,6 +170,41 @@ class DefaultClaimsTest {
         belt(0, "node drain --accept-risk data-loss " + first);
 
         assertThat(nodeOf("shop_db")).isNotEqualTo(first);
+    }
+
+    @Test
+    void aDrainSucceedsWhileAnotherReplicaKeepsThePreviousVersion() throws IOException {
+        String file =
+                """
+                services: {db: {image: 'db:%d', volumes: ['data:/data'], deploy: {QUICK, replicas: 2}}}
+                volumes: {data: {name: 'data-{{.Task.Slot}}'}}
+                """;
+        deploy(0, file.formatted(1), "");
+        FakeTasks.Rule failure =
+                nodes.tasks()
+                        .fail(
+                                FakeTasks.Step.START,
+                                task -> task.spec().image().equals("db:2"),
+                                "no space");
+        deploy(1, file.formatted(2), "");
+        failure.lift();
+        nodes.awaitRunning("shop_db", 2);
+        String updated =
+                Stream.of("node1", "node2")
+                        .filter(node ->
+                                nodes.tasks().running().stream()
+                                        .filter(FakeTask.onNode(node))
+                                        .anyMatch(task -> task.spec().image().equals("db:2")))
+                        .findFirst()
+                        .orElseThrow();
+
+        belt(0, "node drain --accept-risk data-loss " + updated);
+
+        assertThat(run.err).contains("paused");
+        assertThat(nodes.tasks().running())
+                .noneMatch(FakeTask.onNode(updated))
+                .map(task -> task.spec().image())
+                .containsExactlyInAnyOrder("db:1", "db:2");
     }
 
     /// Deploys a Compose service with a volume and a node path, and returns the other node.

@@ -92,8 +92,8 @@ public final class Convergence {
         awaitAll(waits, progress, skipDownNodes);
     }
 
-    /// Waits for services whose tasks start again without a change of their spec, for example on another node. An update that had
-    /// already paused does not end the wait while tasks are missing.
+    /// Waits for services whose tasks start again without a change of their spec, for example on another node. An update or
+    /// rollback that had already paused causes only a warning.
     ///
     /// @throws BeltException as {@link #await}
     public void awaitRestart(List<String> services) throws InterruptedException {
@@ -288,7 +288,7 @@ public final class Convergence {
         private final ServiceWatch watch = new ServiceWatch();
         private String name;
         private long mostRunning;
-        private boolean restarting;
+        private final boolean afterRestart;
 
         /// Whether its update was paused at every look, the first one too.
         private boolean pausedBefore = true;
@@ -303,9 +303,9 @@ public final class Convergence {
             this(service, begun, false);
         }
 
-        Wait(String service, Instant begun, boolean restarting) {
+        Wait(String service, Instant begun, boolean afterRestart) {
             this.begun = begun;
-            this.restarting = restarting;
+            this.afterRestart = afterRestart;
             this.name = service;
         }
 
@@ -334,12 +334,19 @@ public final class Convergence {
             boolean hasError = verdict.isFailing() || verdict.cause() == ServiceCause.RESTARTING;
             last = tasks.text() + (hasError ? " (" + verdict.text() + ")" : "");
             // an update that had paused before is no failure once all tasks run as the spec says
-            pausedBefore &= hasUpdateState(now, UpdateStatus.State.PAUSED);
+            pausedBefore &=
+                    hasUpdateState(now, UpdateStatus.State.PAUSED)
+                            || (afterRestart
+                                    && hasUpdateState(now, UpdateStatus.State.ROLLBACK_PAUSED));
+            boolean ignoresPause = afterRestart && pausedBefore;
             if (verdict.cause().isPausedUpdate()
-                    && !(pausedBefore && (tasks.isComplete() || isRestarting(poll)))) {
+                    && !ignoresPause
+                    && !(pausedBefore && tasks.isComplete())) {
                 throw Stalled.paused(poll.client(), now, verdict.cause());
             }
-            boolean complete = tasks.isComplete() && !isUpdating(now);
+            boolean complete =
+                    (tasks.isComplete() && !isUpdating(now))
+                            || (ignoresPause && runsInAllSlots(poll, tasks));
             boolean stableBefore =
                     complete && !tasks.runningSince().plus(monitor(now)).isAfter(begun);
             boolean stableNow = stable.holds(complete, monitor(now));
@@ -364,15 +371,13 @@ public final class Convergence {
             return false;
         }
 
-        /// Whether tasks of any spec were missing before this poll. The count from the previous poll decides, because a task can start
-        /// between the poll and a new count.
-        private boolean isRestarting(ServicePoll poll) {
-            if (!restarting) {
+        /// Also counts the tasks that a paused update has not replaced, which a poll omits.
+        private boolean runsInAllSlots(ServicePoll poll, ServiceTasks tasks) {
+            if (!tasks.slotsUnderWay().isEmpty() || tasks.counts().pending() > 0) {
                 return false;
             }
             ServiceSummary counted = poll.client().services().requireAll(List.of(name)).getFirst();
-            restarting = counted.running() < counted.desired();
-            return true;
+            return counted.running() >= counted.desired();
         }
 
         private boolean isDone(ServicePoll poll, ServiceSummary now, Progress progress) {
