@@ -72,7 +72,7 @@ public final class DataWiring {
     }
 
     public VolumeDeletion volumeDeletion() {
-        return new VolumeDeletion(access.apis(), access.polling());
+        return new VolumeDeletion(access.apis(), access.polling(), context.out());
     }
 
     public RetainedCopies retainedCopies() {

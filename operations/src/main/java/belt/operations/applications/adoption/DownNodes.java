@@ -7,8 +7,10 @@ import belt.core.BeltException;
 import belt.model.LocalVolume;
 import belt.model.Mount;
 import belt.model.NodeVolumes;
+import belt.model.ServiceSpec;
 import belt.model.state.StackReleases;
-import belt.operations.applications.stack.StackSpec;
+import belt.operations.access.api.VolumeSurvey;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,20 +19,20 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// A node that is down cannot list its containers, so its last report decides whether a new project can start without it.
-final class DownNodes {
-    private DownNodes() {}
-
+record DownNodes(ClusterClient manager, List<NodeSummary> nodes, VolumeSurvey survey) {
+    /// @param hasLocalBinds whether the project mounts paths of its own directory
     /// @throws BeltException.Unreachable if such a node has data that no service uses and that may belong to the project
-    static void requireNoDataOf(StackSpec spec, ClusterClient manager, List<NodeSummary> nodes) {
-        String project = spec.name();
+    void requireNoDataOf(String project, Collection<ServiceSpec> services, boolean hasLocalBinds) {
         // A machine that has joined again leaves its former node behind.
+        Set<String> downIds =
+                survey.down().stream().map(NodeSummary::id).collect(Collectors.toSet());
         Set<String> ready =
                 nodes.stream()
-                        .filter(NodeSummary::ready)
+                        .filter(node -> node.ready() && !downIds.contains(node.id()))
                         .map(NodeSummary::hostname)
                         .collect(Collectors.toSet());
         List<NodeSummary> down =
-                nodes.stream().filter(node -> !ready.contains(node.hostname())).toList();
+                survey.down().stream().filter(node -> !ready.contains(node.hostname())).toList();
         if (down.isEmpty()) {
             return;
         }
@@ -48,9 +50,14 @@ final class DownNodes {
                         .flatMap(service -> service.spec().container().mounts().stream())
                         .map(Mount::source)
                         .collect(Collectors.toSet());
+        boolean hasBinds =
+                hasLocalBinds
+                        || services.stream()
+                                .flatMap(service -> service.container().mounts().stream())
+                                .anyMatch(mount -> !mount.isNamedVolume() && mount.mayHoldData());
         for (NodeSummary node : down) {
             Optional<String> data =
-                    candidates(spec, reports.getOrDefault(node.id(), NodeVolumes.NONE))
+                    candidates(project, hasBinds, reports.getOrDefault(node.id(), NodeVolumes.NONE))
                             .filter(each -> !used.contains(each))
                             .findFirst();
             if (data.isPresent()) {
@@ -65,19 +72,14 @@ final class DownNodes {
         }
     }
 
-    private static Stream<String> candidates(StackSpec spec, NodeVolumes report) {
+    private static Stream<String> candidates(String project, boolean hasBinds, NodeVolumes report) {
         // Reported paths do not name their project. Any image can declare an anonymous volume.
-        boolean hasBinds =
-                spec.source().binds().stream().anyMatch(bind -> bind.local())
-                        || spec.services().values().stream()
-                                .flatMap(service -> service.container().mounts().stream())
-                                .anyMatch(mount -> !mount.isNamedVolume() && mount.mayHoldData());
         return Stream.concat(
                 report.volumes().stream()
                         .filter(each ->
                                 !each.empty() && each.identity() == null && each.bind() == null)
                         .map(LocalVolume::name)
-                        .filter(name -> name.startsWith(spec.name() + "_")),
+                        .filter(name -> name.startsWith(project + "_")),
                 report.paths().stream().filter(path -> hasBinds || path.endsWith("/_data")));
     }
 }

@@ -5,7 +5,6 @@ import belt.client.ClientProblem;
 import belt.client.ClusterClient;
 import belt.client.NodeSummary;
 import belt.core.BeltException;
-import belt.core.Deadline;
 import belt.model.ComposeContainer;
 import belt.model.NodeVolumes;
 import belt.model.ProjectMount;
@@ -17,6 +16,7 @@ import belt.model.VolumeWriters;
 import belt.model.image.ImageName;
 import belt.model.state.CompletedAdoption;
 import belt.model.state.OpenAdoption;
+import belt.operations.access.api.VolumeSurvey;
 import belt.operations.applications.bind.AdoptedBinds;
 import belt.operations.applications.service.ServiceProblem;
 import belt.operations.applications.stack.AnonymousVolumes;
@@ -26,7 +26,6 @@ import belt.operations.applications.stack.StackProblem;
 import belt.operations.applications.stack.StackSpec;
 import belt.operations.workspace.invocation.Reporter;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -43,10 +42,6 @@ import java.util.stream.Collectors;
 ///
 /// @param containers those to replace
 public record ExistingProject(String name, NodeSummary node, List<ComposeContainer> containers) {
-
-    private static final int MAX_SURVEYED = 100;
-    private static final int ATTEMPTS = 3;
-    private static final Duration RECONNECT_PAUSE = Duration.ofSeconds(1);
 
     /// Asks the nodes, unless the cluster already runs the project. Changes nothing.
     ///
@@ -74,13 +69,18 @@ public record ExistingProject(String name, NodeSummary node, List<ComposeContain
             return Optional.of(
                     open.orElseThrow().committed()
                             ? new ExistingProject(name, begun.get(), List.of())
-                            : resume(manager, name, begun.get()).limitedTo(spec, inactive));
+                            : resume(manager, name, begun.get(), out).limitedTo(spec, inactive));
         }
-        List<ExistingProject> all = survey(manager, name, nodes);
+        VolumeSurvey survey = survey(manager, name, nodes, out);
+        List<ExistingProject> all = projectsIn(survey, nodes);
         List<ExistingProject> found =
                 all.stream().filter(each -> each.name().equals(name)).toList();
         if (found.isEmpty()) {
-            DownNodes.requireNoDataOf(spec, manager, nodes);
+            new DownNodes(manager, nodes, survey)
+                    .requireNoDataOf(
+                            name,
+                            spec.services().values(),
+                            spec.source().binds().stream().anyMatch(bind -> bind.local()));
             all.forEach(other -> other.checkNamedDifferently(name, spec.services().values(), out));
             return Optional.empty();
         }
@@ -109,10 +109,13 @@ public record ExistingProject(String name, NodeSummary node, List<ComposeContain
     static boolean exists(
             ClusterClient manager, String name, List<ServiceSpec> services, Reporter out)
             throws InterruptedException {
-        List<ExistingProject> all = survey(manager, name, manager.nodes().list());
+        List<NodeSummary> nodes = manager.nodes().list();
+        VolumeSurvey survey = survey(manager, name, nodes, out);
+        List<ExistingProject> all = projectsIn(survey, nodes);
         if (all.stream().anyMatch(each -> each.name().equals(name))) {
             return true;
         }
+        new DownNodes(manager, nodes, survey).requireNoDataOf(name, services, false);
         all.forEach(other -> other.checkNamedDifferently(name, services, out));
         return false;
     }
@@ -184,9 +187,17 @@ public record ExistingProject(String name, NodeSummary node, List<ComposeContain
     }
 
     /// Undoing an adoption without the old containers would leave nothing running, and detach the bind directories.
-    static void requireContainers(ClusterClient manager, String name, NodeSummary node)
+    static void requireContainers(
+            ClusterClient manager, String name, NodeSummary node, Reporter out)
             throws InterruptedException {
-        NodeVolumes answer = ask(manager, List.of(node)).get(node.id());
+        NodeVolumes answer =
+                VolumeSurvey.of(
+                                manager,
+                                List.of(node),
+                                "return project " + name + " to Docker Compose",
+                                out)
+                        .answers()
+                        .get(node.id());
         if (answer != null
                 && !byProject(answer).containsKey(name)
                 && !LiveStack.of(manager).of(name).services().isEmpty()) {
@@ -198,97 +209,42 @@ public record ExistingProject(String name, NodeSummary node, List<ComposeContain
         }
     }
 
-    private static ExistingProject resume(ClusterClient manager, String name, NodeSummary node)
+    private static ExistingProject resume(
+            ClusterClient manager, String name, NodeSummary node, Reporter out)
             throws InterruptedException {
-        NodeVolumes answer = ask(manager, List.of(node)).get(node.id());
+        String purpose = "resume the adoption of project " + name;
+        NodeVolumes answer =
+                VolumeSurvey.of(manager, List.of(node), purpose, out).answers().get(node.id());
         if (answer == null) {
             throw new BeltException.Unreachable(
                             ClientProblem.UNREACHABLE,
-                            "cannot resume the adoption of project %s: node %s is not responding"
-                                    .formatted(name, node.hostname()))
+                            "cannot %s: node %s is not responding"
+                                    .formatted(purpose, node.hostname()))
                     .withRemedy("belt why " + node.hostname());
         }
         return new ExistingProject(name, node, byProject(answer).getOrDefault(name, List.of()));
     }
 
-    /// In a large cluster, only nodes that have reported data are asked.
-    private static List<ExistingProject> survey(
-            ClusterClient manager, String project, List<NodeSummary> nodes)
+    private static VolumeSurvey survey(
+            ClusterClient manager, String project, List<NodeSummary> nodes, Reporter out)
             throws InterruptedException {
-        Map<String, NodeVolumes> reports =
-                nodes.size() <= MAX_SURVEYED ? Map.of() : manager.volumes().reported();
-        List<NodeSummary> asked =
-                nodes.stream()
-                        .filter(node ->
-                                node.ready() && !NodeVolumes.NONE.equals(reports.get(node.id())))
-                        .toList();
+        try {
+            return VolumeSurvey.of(
+                    manager, nodes, "check whether Docker Compose has project " + project, out);
+        } catch (BeltException.MissingCredentials _) {
+            return new VolumeSurvey(
+                    Map.of(), List.of()); // This role can only preview a deployment.
+        }
+    }
+
+    private static List<ExistingProject> projectsIn(VolumeSurvey survey, List<NodeSummary> nodes) {
         var found = new ArrayList<ExistingProject>();
-        for (int start = 0; start < asked.size(); start += MAX_SURVEYED) {
-            List<NodeSummary> batch =
-                    asked.subList(start, Math.min(asked.size(), start + MAX_SURVEYED));
-            Map<String, NodeVolumes> answers;
-            try {
-                answers = ask(manager, batch);
-                requireAnswers(
-                        manager,
-                        project,
-                        batch.stream()
-                                .filter(node ->
-                                        node.knowsVolumes() && !answers.containsKey(node.id()))
-                                .toList());
-            } catch (BeltException.MissingCredentials _) {
-                break; // This role can only preview a deployment.
-            }
-            batch.forEach(node ->
-                    byProject(answers.getOrDefault(node.id(), NodeVolumes.NONE))
-                            .forEach((name, containers) ->
-                                    found.add(new ExistingProject(name, node, containers))));
+        for (NodeSummary node : nodes) {
+            byProject(survey.answers().getOrDefault(node.id(), NodeVolumes.NONE))
+                    .forEach((name, containers) ->
+                            found.add(new ExistingProject(name, node, containers)));
         }
         return found;
-    }
-
-    /// A busy node can miss the survey's deadline. The leader omits a node that is reconnecting at once, so the attempts need a pause.
-    private static Map<String, NodeVolumes> ask(ClusterClient manager, List<NodeSummary> nodes)
-            throws InterruptedException {
-        var answers = new HashMap<String, NodeVolumes>();
-        for (int attempt = 0; attempt < ATTEMPTS && answers.size() < nodes.size(); attempt++) {
-            if (attempt > 0
-                    && nodes.stream()
-                            .anyMatch(node ->
-                                    node.knowsVolumes() && !answers.containsKey(node.id()))) {
-                boolean _ = Deadline.in(RECONNECT_PAUSE).pause(RECONNECT_PAUSE);
-            }
-            answers.putAll(
-                    manager.volumes()
-                            .survey(
-                                    nodes.stream()
-                                            .map(NodeSummary::id)
-                                            .filter(id -> !answers.containsKey(id))
-                                            .toList()));
-        }
-        return answers;
-    }
-
-    /// Silence must not count as an empty server, unless the node's last report rules out that it has the project's data.
-    private static void requireAnswers(
-            ClusterClient manager, String project, List<NodeSummary> silent) {
-        Map<String, NodeVolumes> reports =
-                silent.isEmpty() ? Map.of() : manager.volumes().reported();
-        for (NodeSummary node : silent) {
-            NodeVolumes report = reports.get(node.id());
-            if (report == null
-                    || !report.paths().isEmpty()
-                    || report.volumes().stream()
-                            .anyMatch(each ->
-                                    each.name().startsWith(project + "_")
-                                            && each.identity() == null)) {
-                throw new BeltException.Unreachable(
-                                ClientProblem.UNREACHABLE,
-                                "cannot check whether Docker Compose has project %s on %s: the node is not responding"
-                                        .formatted(project, node.hostname()))
-                        .withRemedy("belt why " + node.hostname());
-            }
-        }
     }
 
     private static Map<String, List<ComposeContainer>> byProject(NodeVolumes answer) {

@@ -6,9 +6,10 @@ import belt.client.NodeSummary;
 import belt.client.VolumeClient;
 import belt.core.BeltException;
 import belt.core.CoreProblem;
-import belt.model.NodeState;
 import belt.operations.access.api.Apis;
 import belt.operations.access.api.Polling;
+import belt.operations.access.api.VolumeSurvey;
+import belt.operations.workspace.invocation.Reporter;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -18,7 +19,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /// Deletes volumes from all nodes, with their claims.
-public record VolumeDeletion(Apis apis, Polling polling) {
+public record VolumeDeletion(Apis apis, Polling polling, Reporter out) {
     /// @param nodes those that have the volume
     public record Target(String volume, List<NodeSummary> nodes) {}
 
@@ -26,14 +27,9 @@ public record VolumeDeletion(Apis apis, Polling polling) {
     public List<Target> find(Predicate<String> selected) throws InterruptedException {
         ClusterClient manager = apis.manager().client();
         List<NodeSummary> nodes = manager.nodes().list();
+        VolumeSurvey survey = VolumeSurvey.of(manager, nodes, "find the volumes to delete", out);
         var reports = new HashMap<>(manager.volumes().reported());
-        reports.putAll(
-                manager.volumes()
-                        .survey(
-                                nodes.stream()
-                                        .filter(node -> node.state() == NodeState.READY)
-                                        .map(NodeSummary::id)
-                                        .toList()));
+        reports.putAll(survey.answers());
         var holders = new TreeMap<String, Set<String>>();
         reports.forEach((node, report) ->
                 report.volumes()
@@ -54,7 +50,7 @@ public record VolumeDeletion(Apis apis, Polling polling) {
                                 nodes.stream().filter(node -> ids.contains(node.id())).toList())));
         for (Target target : targets) {
             for (NodeSummary node : target.nodes()) {
-                if (node.state() == NodeState.DOWN) {
+                if (survey.down().stream().anyMatch(down -> down.id().equals(node.id()))) {
                     throw new BeltException.Unreachable(
                                     ClientProblem.UNREACHABLE,
                                     "volume "

@@ -1,0 +1,84 @@
+package belt.operations.access.api;
+
+import belt.client.ClientProblem;
+import belt.client.ClusterClient;
+import belt.client.NodeSummary;
+import belt.core.BeltException;
+import belt.core.Deadline;
+import belt.model.NodeState;
+import belt.model.NodeVolumes;
+import belt.operations.workspace.invocation.Reporter;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Gatherers;
+
+/// The volumes and containers that nodes have now, for decisions in which silence must not count as an empty disk.
+///
+/// @param answers by node id; nodes that are too old for surveys are missing
+/// @param down the nodes that did not answer because they are down
+public record VolumeSurvey(Map<String, NodeVolumes> answers, List<NodeSummary> down) {
+    private static final int BATCH_SIZE = 100;
+    private static final Duration RETRY_INTERVAL = Duration.ofMillis(250);
+    private static final Duration NOTICE_DELAY = Duration.ofSeconds(2);
+
+    /// Longer than a leader normally takes to declare a failed node down, also after an election.
+    private static final Duration TIMEOUT = Duration.ofSeconds(45);
+
+    /// Asks until each node has answered, is down or has been removed. The leader omits a node that is reconnecting or slow. Of more than
+    /// one batch of nodes, those that last reported an empty disk are not asked.
+    ///
+    /// @param purpose completes the sentence "cannot …"
+    /// @throws BeltException.Unreachable if a node stays silent without being declared down
+    public static VolumeSurvey of(
+            ClusterClient manager, List<NodeSummary> nodes, String purpose, Reporter out)
+            throws InterruptedException {
+        Map<String, NodeVolumes> reports =
+                nodes.size() <= BATCH_SIZE ? Map.of() : manager.volumes().reported();
+        List<NodeSummary> pending =
+                nodes.stream()
+                        .filter(node -> !NodeVolumes.NONE.equals(reports.get(node.id())))
+                        .toList();
+        var answers = new HashMap<String, NodeVolumes>();
+        var down = new ArrayList<NodeSummary>();
+        Deadline deadline = Deadline.in(TIMEOUT);
+        Deadline quiet = Deadline.in(NOTICE_DELAY);
+        while (true) {
+            pending.stream().filter(node -> node.state() == NodeState.DOWN).forEach(down::add);
+            List<String> asked =
+                    pending.stream()
+                            .filter(node -> node.state() != NodeState.DOWN && node.knowsVolumes())
+                            .map(NodeSummary::id)
+                            .toList();
+            asked.stream()
+                    .gather(Gatherers.windowFixed(BATCH_SIZE))
+                    .forEach(batch -> answers.putAll(manager.volumes().survey(batch)));
+            List<NodeSummary> silent =
+                    pending.stream()
+                            .filter(node ->
+                                    asked.contains(node.id()) && !answers.containsKey(node.id()))
+                            .toList();
+            if (silent.isEmpty()) {
+                return new VolumeSurvey(Map.copyOf(answers), List.copyOf(down));
+            }
+            String name = silent.getFirst().hostname();
+            if (!deadline.pause(RETRY_INTERVAL)) {
+                throw new BeltException.Unreachable(
+                                ClientProblem.UNREACHABLE,
+                                "cannot %s: node %s is not responding".formatted(purpose, name))
+                        .withRemedy("belt why " + name);
+            }
+            if (quiet.passed()) {
+                out.say("waiting for " + name + " to list its volumes");
+                quiet = Deadline.in(TIMEOUT);
+            }
+            List<String> ids = silent.stream().map(NodeSummary::id).toList();
+            pending =
+                    manager.nodes().list().stream()
+                            .filter(node -> ids.contains(node.id()))
+                            .toList();
+        }
+    }
+}
