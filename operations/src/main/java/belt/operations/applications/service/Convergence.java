@@ -325,7 +325,13 @@ public final class Convergence {
             if (now.isJob()) {
                 return isDone(poll, now, progress);
             }
-            ServiceTasks tasks = poll.tasksOf(now);
+            // an update that had paused before is no failure once all tasks run as the spec says
+            pausedBefore &=
+                    hasUpdateState(now, UpdateStatus.State.PAUSED)
+                            || (afterRestart
+                                    && hasUpdateState(now, UpdateStatus.State.ROLLBACK_PAUSED));
+            boolean ignoresPause = afterRestart && pausedBefore;
+            ServiceTasks tasks = ignoresPause ? poll.tasksOfAnySpec(now) : poll.tasksOf(now);
             ServiceVerdict verdict = watch.observe(tasks, clock.instant());
             if (tasks.counts().running() > mostRunning) {
                 mostRunning = tasks.counts().running();
@@ -333,20 +339,12 @@ public final class Convergence {
             }
             boolean hasError = verdict.isFailing() || verdict.cause() == ServiceCause.RESTARTING;
             last = tasks.text() + (hasError ? " (" + verdict.text() + ")" : "");
-            // an update that had paused before is no failure once all tasks run as the spec says
-            pausedBefore &=
-                    hasUpdateState(now, UpdateStatus.State.PAUSED)
-                            || (afterRestart
-                                    && hasUpdateState(now, UpdateStatus.State.ROLLBACK_PAUSED));
-            boolean ignoresPause = afterRestart && pausedBefore;
             if (verdict.cause().isPausedUpdate()
                     && !ignoresPause
                     && !(pausedBefore && tasks.isComplete())) {
                 throw Stalled.paused(poll.client(), now, verdict.cause());
             }
-            boolean complete =
-                    (tasks.isComplete() && !isUpdating(now))
-                            || (ignoresPause && runsInAllSlots(poll, tasks));
+            boolean complete = tasks.isComplete() && !isUpdating(now);
             boolean stableBefore =
                     complete && !tasks.runningSince().plus(monitor(now)).isAfter(begun);
             boolean stableNow = stable.holds(complete, monitor(now));
@@ -369,15 +367,6 @@ public final class Convergence {
                             : (isUpdating(now) ? "updating: " : "") + last);
             endIfFailing(poll, tasks, verdict, progress);
             return false;
-        }
-
-        /// Also counts the tasks that a paused update has not replaced, which a poll omits.
-        private boolean runsInAllSlots(ServicePoll poll, ServiceTasks tasks) {
-            if (!tasks.slotsUnderWay().isEmpty() || tasks.counts().pending() > 0) {
-                return false;
-            }
-            ServiceSummary counted = poll.client().services().requireAll(List.of(name)).getFirst();
-            return counted.running() >= counted.desired();
         }
 
         private boolean isDone(ServicePoll poll, ServiceSummary now, Progress progress) {

@@ -8,6 +8,7 @@ import belt.model.Availability;
 import belt.model.NodeState;
 import belt.operations.access.api.NodeIndex;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -37,6 +38,15 @@ record ServicePoll(
 
     ServiceTasks tasksOf(ServiceSummary service) {
         return ServiceTasks.of(client, nodes, service, tasks.sample(service));
+    }
+
+    /// Includes the tasks that an update has not replaced, which takes another request.
+    ServiceTasks tasksOfAnySpec(ServiceSummary service) {
+        return ServiceTasks.of(
+                client,
+                nodes,
+                service,
+                client.tasks().samples(List.of(service), Map.of()).sample(service));
     }
 
     /// Whether a node could run another task of the service if it were not down.
