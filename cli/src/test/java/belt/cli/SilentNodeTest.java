@@ -132,6 +132,18 @@ class SilentNodeTest {
     }
 
     @Test
+    void deploysNothingIfANodeGoesDownBeforeItsFirstReport() {
+        silenceUntil(this::declareDown);
+        Action forget =
+                new Action.RemoveResource(
+                        NodeVolumes.KIND.name(), cluster.node("node2").id(), Action.ANY_VERSION);
+        cluster.hosts().nodes().leader().manager().raft().propose(List.of(forget)).join();
+
+        assertThat(cluster.belt(7, UP).err).contains("is down and has never reported its data");
+        assertThat(cluster.api().services().list()).isEmpty();
+    }
+
+    @Test
     @Tag("full")
     void deploysNothingIfAReadyNodeNeverAnswers() {
         engineFails = true;

@@ -68,7 +68,7 @@ final class ComposeRm implements Command {
         DeploymentPorts ports = DeployRun.portsOfRemoval(call, List.of(plan));
         VolumeDeletion deletion = new DataWiring(call.invocation()).volumeDeletion();
         List<VolumeDeletion.Target> targets =
-                call.has(volumes)
+                call.has(volumes) && !services.isEmpty()
                         ? deletion.find(volume ->
                                 services.stream()
                                         .anyMatch(each ->

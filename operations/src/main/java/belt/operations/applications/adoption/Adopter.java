@@ -304,7 +304,7 @@ public final class Adopter {
                                                         .ownedBy(owner)))
                         .orElseThrow();
         NodeSummary node = manager.nodes().require(open.nodeId());
-        ExistingProject.requireContainers(manager, name, node, out);
+        ExistingProject.requireContainers(manager, name, node);
         out.say("returning " + name + " to Docker Compose on " + node.hostname());
         boolean hasHistory = manager.resources().find(CompletedAdoption.KIND, name).isPresent();
         // This also stops a deployment that is still running.

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 /// A node that is down cannot list its containers, so its last report decides whether a new project can start without it.
 record DownNodes(ClusterClient manager, List<NodeSummary> nodes, VolumeSurvey survey) {
     /// @param hasLocalBinds whether the project mounts paths of its own directory
-    /// @throws BeltException.Unreachable if such a node has data that no service uses and that may belong to the project
+    /// @throws BeltException.Unreachable if such a node has never reported, or has unused data that may belong to the project
     void requireNoDataOf(String project, Collection<ServiceSpec> services, boolean hasLocalBinds) {
         // A machine that has joined again leaves its former node behind.
         Set<String> downIds =
@@ -56,20 +56,30 @@ record DownNodes(ClusterClient manager, List<NodeSummary> nodes, VolumeSurvey su
                                 .flatMap(service -> service.container().mounts().stream())
                                 .anyMatch(mount -> !mount.isNamedVolume() && mount.mayHoldData());
         for (NodeSummary node : down) {
-            Optional<String> data =
-                    candidates(project, hasBinds, reports.getOrDefault(node.id(), NodeVolumes.NONE))
-                            .filter(each -> !used.contains(each))
-                            .findFirst();
-            if (data.isPresent()) {
-                throw new BeltException.Unreachable(
-                                ClientProblem.UNREACHABLE,
-                                "cannot check whether Docker Compose has project %s on %s: the node is down and has data in %s"
-                                        .formatted(project, node.hostname(), data.get()))
-                        .withDetail(
-                                "start or repair the node; to deploy without its data, remove it from the cluster")
-                        .withRemedy("belt why " + node.hostname());
+            NodeVolumes report = reports.get(node.id());
+            if (report != null) {
+                Optional<String> data =
+                        candidates(project, hasBinds, report)
+                                .filter(each -> !used.contains(each))
+                                .findFirst();
+                if (data.isPresent()) {
+                    throw refusal(project, node, "has data in " + data.get());
+                }
+            } else if (node.knowsVolumes() && !reports.isEmpty()) {
+                // A cluster with older nodes may store no reports at all.
+                throw refusal(project, node, "has never reported its data");
             }
         }
+    }
+
+    private static BeltException refusal(String project, NodeSummary node, String reason) {
+        return new BeltException.Unreachable(
+                        ClientProblem.UNREACHABLE,
+                        "cannot check whether Docker Compose has project %s on %s: the node is down and %s"
+                                .formatted(project, node.hostname(), reason))
+                .withDetail(
+                        "start or repair the node; to deploy without its data, remove it from the cluster")
+                .withRemedy("belt why " + node.hostname());
     }
 
     private static Stream<String> candidates(String project, boolean hasBinds, NodeVolumes report) {

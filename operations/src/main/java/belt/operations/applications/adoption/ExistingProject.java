@@ -115,7 +115,12 @@ public record ExistingProject(String name, NodeSummary node, List<ComposeContain
         if (all.stream().anyMatch(each -> each.name().equals(name))) {
             return true;
         }
-        new DownNodes(manager, nodes, survey).requireNoDataOf(name, services, false);
+        new DownNodes(manager, nodes, survey)
+                .requireNoDataOf(
+                        name,
+                        services,
+                        services.stream()
+                                .anyMatch(each -> !each.container().projectMounts().isEmpty()));
         all.forEach(other -> other.checkNamedDifferently(name, services, out));
         return false;
     }
@@ -187,17 +192,9 @@ public record ExistingProject(String name, NodeSummary node, List<ComposeContain
     }
 
     /// Undoing an adoption without the old containers would leave nothing running, and detach the bind directories.
-    static void requireContainers(
-            ClusterClient manager, String name, NodeSummary node, Reporter out)
-            throws InterruptedException {
-        NodeVolumes answer =
-                VolumeSurvey.of(
-                                manager,
-                                List.of(node),
-                                "return project " + name + " to Docker Compose",
-                                out)
-                        .answers()
-                        .get(node.id());
+    /// A silent node does not delay the undo, because the new containers may be what overloads it.
+    static void requireContainers(ClusterClient manager, String name, NodeSummary node) {
+        NodeVolumes answer = manager.volumes().survey(List.of(node.id())).get(node.id());
         if (answer != null
                 && !byProject(answer).containsKey(name)
                 && !LiveStack.of(manager).of(name).services().isEmpty()) {
@@ -232,8 +229,10 @@ public record ExistingProject(String name, NodeSummary node, List<ComposeContain
             return VolumeSurvey.of(
                     manager, nodes, "check whether Docker Compose has project " + project, out);
         } catch (BeltException.MissingCredentials _) {
+            // Roles that only preview a deployment cannot survey, nor can the deploy role under a
+            // 0.3.0 manager.
             return new VolumeSurvey(
-                    Map.of(), List.of()); // This role can only preview a deployment.
+                    Map.of(), nodes.stream().filter(node -> !node.ready()).toList());
         }
     }
 
