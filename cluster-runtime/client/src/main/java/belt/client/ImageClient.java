@@ -12,6 +12,7 @@ import belt.core.Secret;
 import belt.model.image.BuildStream;
 import belt.model.image.BuilderInfo;
 import belt.model.image.ClusterImage;
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
 import java.util.List;
@@ -126,6 +127,11 @@ public final class ImageClient {
     /// Has this node keep the image of an archive of `docker save`. As {@link #build} otherwise.
     public String load(Upload archive, Consumer<String> output) {
         return imageWork("load", archive, "", output);
+    }
+
+    /// Opens an image of this node's engine as an archive of `docker save`.
+    public InputStream save(String id) {
+        return api.stream("/images/" + id + "/get");
     }
 
     /// Has this node pull an image and keep it. As {@link #build} otherwise.

@@ -33,20 +33,7 @@ class AdoptionIT {
 
     @Test
     void keepsImagesAndDataThroughFailuresAndOntoASecondNode() throws Exception {
-        Needs.assumeMet();
-        Needs.assumeProgram("restic");
-        Needs.assumeProgram("python3");
-        assumeTrue(Files.exists(Path.of("/usr/lib/postgresql")), "PostgreSQL is missing");
-        assumeTrue(
-                Files.exists(Path.of("/var/cache/belt-judges/bin/docker-compose")),
-                "Compose is missing: run dev/judges");
-        String image =
-                Boolean.getBoolean("belt.adoption.host-engine")
-                        ? ""
-                        : "--image " + Images.currentEngine();
-        sh.open(new Operator(Operator.CLONE, directory));
-        sh.source("belt/cluster/adoption/functions.sh");
-        sh.ok("create_server " + image);
+        String image = createServer();
         String images = sh.ok(IMAGES);
         sh.ok("server 'docker tag shop-web 127.0.0.1:5000/postgres'");
         hasAllData();
@@ -71,6 +58,44 @@ class AdoptionIT {
 
         sh.ok("server 'systemctl stop beltd'; shop down -y --accept-risk data-loss belt.yaml");
         assertThat(sh.ok("server 'docker ps -aq'")).isEmpty();
+    }
+
+    @Test
+    void keepsTheImagesOfAWorkerThatTheManagerCannotReach() throws Exception {
+        String image = createServer();
+        String images = sh.ok(IMAGES);
+        sh.ok(
+                """
+                lab create --bare --define init=systemd %s 2gb first
+                sed -i 's/role: manager/role: worker/' shop/belt.yaml
+                list_machine first manager
+                server 'iptables -t raw -A PREROUTING -p tcp --dport 7947 -j DROP'
+                """
+                        .formatted(image));
+
+        assertThat(sh.ok("shop up -y 2>&1")).contains("to a manager through this computer");
+
+        hasAllData();
+        assertThat(sh.ok(IMAGES)).isEqualTo(images);
+    }
+
+    /// Returns the option that selects the machines' image.
+    private String createServer() throws Exception {
+        Needs.assumeMet();
+        Needs.assumeProgram("restic");
+        Needs.assumeProgram("python3");
+        assumeTrue(Files.exists(Path.of("/usr/lib/postgresql")), "PostgreSQL is missing");
+        assumeTrue(
+                Files.exists(Path.of("/var/cache/belt-judges/bin/docker-compose")),
+                "Compose is missing: run dev/judges");
+        String image =
+                Boolean.getBoolean("belt.adoption.host-engine")
+                        ? ""
+                        : "--image " + Images.currentEngine();
+        sh.open(new Operator(Operator.CLONE, directory));
+        sh.source("belt/cluster/adoption/functions.sh");
+        sh.ok("create_server " + image);
+        return image;
     }
 
     private void aRebuiltImageIsKeptOnlyIfItHasTheSameContent() {

@@ -90,7 +90,12 @@ public final class ApplicationsWiring {
 
     public Adopter adopter() {
         return new Adopter(
-                access.apis(), convergence(), this::project, context.interrupts(), context.out());
+                access.apis(),
+                convergence(),
+                this::project,
+                imageDelivery(),
+                context.interrupts(),
+                context.out());
     }
 
     /// For images that need no credentials.

@@ -1,8 +1,8 @@
 package belt.operations.applications.adoption;
 
-import belt.client.AdoptionClient;
 import belt.client.ClusterClient;
-import belt.core.StopRequest;
+import belt.client.NodeSummary;
+import belt.core.BeltException;
 import belt.model.Platform;
 import belt.model.ServiceSpec;
 import belt.model.image.AdoptedTag;
@@ -10,8 +10,11 @@ import belt.model.image.ClusterImage;
 import belt.operations.applications.image.BuiltImages;
 import belt.operations.applications.image.ImageDelivery;
 import belt.operations.applications.stack.ServiceStep;
+import belt.operations.applications.stack.StackProblem;
 import belt.operations.applications.stack.StackSpec;
 import belt.operations.applications.stack.StackStep;
+import belt.operations.workspace.invocation.Reporter;
+import java.io.InputStream;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,12 +26,14 @@ import java.util.Objects;
 record AdoptedImages(Map<String, BuiltImages.Built> byService) {
 
     static AdoptedImages store(
-            Adoption adoption, ClusterClient manager, AdoptionClient node, StopRequest stop)
+            Adoption adoption, ClusterClient manager, ImageDelivery delivery, Reporter out)
             throws InterruptedException {
+        NodeSummary source = adoption.project().node();
+        ClusterClient node = delivery.apis().ofNode(source);
         var stored = new HashMap<String, BuiltImages.Built>();
         for (Map.Entry<String, String> each : adoption.images().entrySet()) {
-            stop.check();
-            String digest = node.storeImage(each.getValue());
+            delivery.stop().check();
+            String digest = node.adoption(adoption.project().name()).storeImage(each.getValue());
             String written =
                     Objects.requireNonNull(adoption.spec().services().get(each.getKey())).image();
             List<String> pulled =
@@ -41,19 +46,48 @@ record AdoptedImages(Map<String, BuiltImages.Built> byService) {
                             ImageDelivery.nameFor(written).repository(),
                             AdoptedTag.of(digest, pulled),
                             digest);
-            manager.images().tag(image, _ -> {});
+            try {
+                manager.images().tag(image, _ -> {});
+            } catch (BeltException.OperationFailed e) {
+                if (source.manager()) {
+                    throw e;
+                }
+                out.detail(String.valueOf(e.getMessage()));
+                out.say(
+                        "copying %s from %s to a manager through this computer"
+                                .formatted(written, source.hostname()));
+                relay(each.getValue(), image, node, delivery);
+            }
             stored.put(
                     each.getKey(),
                     new BuiltImages.Built(
                             image,
                             ClusterImage.architecture(
-                                    adoption.project()
-                                            .node()
-                                            .description()
-                                            .platform()
-                                            .architecture())));
+                                    source.description().platform().architecture())));
         }
         return new AdoptedImages(stored);
+    }
+
+    /// A manager cannot fetch an image from a worker in another site, or behind a firewall.
+    private static void relay(
+            String id, ClusterImage image, ClusterClient node, ImageDelivery delivery)
+            throws InterruptedException {
+        ClusterImage pushed =
+                delivery.push(
+                        image,
+                        body -> {
+                            try (InputStream archive = node.images().save(id)) {
+                                archive.transferTo(body);
+                            }
+                        });
+        if (!pushed.digest().equals(image.digest())) {
+            throw new BeltException.OperationFailed(
+                    StackProblem.ADOPTION,
+                    "cannot copy image %s to a manager: the engine exported image %s instead"
+                            .formatted(
+                                    ClusterImage.shortId(image.digest()),
+                                    ClusterImage.shortId(pushed.digest())));
+        }
     }
 
     StackStep applyTo(StackStep step) {

@@ -19,6 +19,7 @@ import belt.model.state.OpenAdoption;
 import belt.model.state.StackReleases;
 import belt.operations.Progress;
 import belt.operations.access.api.Apis;
+import belt.operations.applications.image.ImageDelivery;
 import belt.operations.applications.project.DeployedProject;
 import belt.operations.applications.project.OneOff;
 import belt.operations.applications.service.Convergence;
@@ -61,6 +62,7 @@ public final class Adopter {
     private final Apis apis;
     private final Convergence convergence;
     private final Function<String, DeployedProject> projects;
+    private final ImageDelivery delivery;
     private final StopRequest stop;
     private final Reporter out;
     private final String owner = RandomId.next();
@@ -69,11 +71,13 @@ public final class Adopter {
             Apis apis,
             Convergence convergence,
             Function<String, DeployedProject> projects,
+            ImageDelivery delivery,
             StopRequest stop,
             Reporter out) {
         this.apis = apis;
         this.convergence = convergence;
         this.projects = projects;
+        this.delivery = delivery;
         this.stop = stop;
         this.out = out;
     }
@@ -107,7 +111,7 @@ public final class Adopter {
         }
         try {
             out.say("storing the images of " + name + " in the cluster");
-            AdoptedImages images = AdoptedImages.store(adoption, manager(), node, stop);
+            AdoptedImages images = AdoptedImages.store(adoption, manager(), delivery, out);
             requireOwn(name);
             node.prepare(adoption.request());
             claim(adoption);
