@@ -10,9 +10,11 @@ import belt.model.LocalVolume;
 import belt.model.NodeId;
 import belt.model.NodeVolumes;
 import belt.model.VolumeWriters;
+import belt.model.state.OpenAdoption;
 import belt.store.Action;
 import java.nio.file.Files;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -141,6 +143,18 @@ class SilentNodeTest {
 
         assertThat(cluster.belt(7, UP).err).contains("is down and has never reported its data");
         assertThat(cluster.api().services().list()).isEmpty();
+    }
+
+    @Test
+    void doesNotUndoAnAdoptionWhoseOldContainersAreGone() {
+        cluster.belt(UP);
+        var open =
+                new OpenAdoption(cluster.node("node2").id(), "killed", List.of(), List.of(), false);
+        cluster.api().resources().change(OpenAdoption.KIND, "shop", _ -> Optional.of(open));
+        silenceUntil(server::start);
+
+        assertThat(cluster.belt(10, "compose down").err).contains("were removed");
+        assertThat(cluster.api().services().list()).hasSize(1);
     }
 
     @Test

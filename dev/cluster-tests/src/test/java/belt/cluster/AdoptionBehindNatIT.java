@@ -9,6 +9,7 @@ import belt.cluster.cloud.OwnServer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -22,12 +23,16 @@ class AdoptionBehindNatIT {
     @AutoClose private CloudBed bed;
     @TempDir private Path folder;
 
-    @Test
-    void keepsTheImageAndTheData() throws Exception {
+    @BeforeEach
+    void startClouds() throws Exception {
         Needs.assumeMet();
         NetworkBed.PROGRAMS.forEach(Needs::assumeProgram);
         assumeTrue(Files.exists(COMPOSE), "Compose is missing: run dev/judges");
         bed = CloudBed.start(Operator.CLONE, folder.resolve("disks"));
+    }
+
+    @Test
+    void keepsTheImageAndTheData() throws Exception {
         Path key = bed.ownServer().key();
         var operator =
                 new Operator(Operator.CLONE, Files.createDirectory(folder.resolve("notes")))

@@ -19,6 +19,7 @@ import belt.model.state.OpenAdoption;
 import belt.model.state.StackReleases;
 import belt.operations.Progress;
 import belt.operations.access.api.Apis;
+import belt.operations.access.api.VolumeSurvey;
 import belt.operations.applications.image.ImageDelivery;
 import belt.operations.applications.project.DeployedProject;
 import belt.operations.applications.project.OneOff;
@@ -273,7 +274,9 @@ public final class Adopter {
     private void recover(String name) throws InterruptedException {
         try {
             if (findUnfinished(name).filter(this::isOwn).isPresent()) {
-                undo(name);
+                // The new containers may be what overloads the node, so its silence must not delay
+                // this.
+                undo(name, false);
             }
         } catch (BeltException e) {
             out.warn(
@@ -295,6 +298,10 @@ public final class Adopter {
 
     /// Removes what an unfinished adoption has created, and starts the old containers. Ignores a request to stop, which may be the reason for the call.
     public void undo(String name) throws InterruptedException {
+        undo(name, true);
+    }
+
+    private void undo(String name, boolean awaitsNode) throws InterruptedException {
         ClusterClient manager = manager();
         OpenAdoption open =
                 manager.resources()
@@ -308,7 +315,18 @@ public final class Adopter {
                                                         .ownedBy(owner)))
                         .orElseThrow();
         NodeSummary node = manager.nodes().require(open.nodeId());
-        ExistingProject.requireContainers(manager, name, node);
+        ExistingProject.requireContainers(
+                manager,
+                name,
+                node,
+                awaitsNode
+                        ? VolumeSurvey.of(
+                                        manager,
+                                        List.of(node),
+                                        "return project " + name + " to Docker Compose",
+                                        out)
+                                .answers()
+                        : manager.volumes().survey(List.of(node.id())));
         out.say("returning " + name + " to Docker Compose on " + node.hostname());
         boolean hasHistory = manager.resources().find(CompletedAdoption.KIND, name).isPresent();
         // This also stops a deployment that is still running.

@@ -192,9 +192,14 @@ public record ExistingProject(String name, NodeSummary node, List<ComposeContain
     }
 
     /// Undoing an adoption without the old containers would leave nothing running, and detach the bind directories.
-    /// A silent node does not delay the undo, because the new containers may be what overloads it.
-    static void requireContainers(ClusterClient manager, String name, NodeSummary node) {
-        NodeVolumes answer = manager.volumes().survey(List.of(node.id())).get(node.id());
+    ///
+    /// @param answers of a survey that asked the node
+    static void requireContainers(
+            ClusterClient manager,
+            String name,
+            NodeSummary node,
+            Map<String, NodeVolumes> answers) {
+        NodeVolumes answer = answers.get(node.id());
         if (answer != null
                 && !byProject(answer).containsKey(name)
                 && !LiveStack.of(manager).of(name).services().isEmpty()) {
