@@ -19,10 +19,20 @@ class DataFaultsIT {
 
     @Test
     void noAcknowledgedRowIsLost() throws Exception {
+        run(STEPS);
+    }
+
+    @Test
+    @Tag("full")
+    void aNodeStartsAfterAPowerLossThatFollowsItsUpgrade() throws Exception {
+        run("upgrade@database,scale+power-loss@database");
+    }
+
+    private static void run(String steps) throws Exception {
         Needs.assumeMet();
         List.of("restic", "rsync", "haproxy", "pg_ctlcluster", "python3", "mkfs.ext4")
                 .forEach(Needs::assumeProgram);
-        var test = new DataFaults(Operator.CLONE, List.of("--seeds", SEED, "--steps", STEPS));
+        var test = new DataFaults(Operator.CLONE, List.of("--seeds", SEED, "--steps", steps));
         assertThat(test.run()).as("failed seeds; the test's output has the report").isEmpty();
     }
 }

@@ -11,4 +11,5 @@ set -C
 cat >"$new" && got=$(sha256sum <"$new") || exit 1
 [ "${got%% *}" = "$sum" ] || { echo "${got%% *}"; exit 66; }
 [ ! -d "$to" ] || { echo 'Is a directory' >&2; exit 1; }
+sync "$new" 2>/dev/null # not every file system supports this
 chmod "$mode" "$new" && mv -f "$new" "$to"

@@ -30,12 +30,15 @@ if [ ! -x ".new-$version/bin/beltd" ]; then
 fi
 [ -z "$runtime" ] || { rm -rf ".new-$version/runtime" && ln -s "$runtime" ".new-$version/runtime"; }
 echo "$sha256" >".new-$version/.sha256"
+# Otherwise a power loss can leave truncated files in place of the working version.
+find ".new-$version" ! -type l -exec sync {} +
 # Keeps the last build that is known to work, unless an interrupted run has done so.
 if [ "$(cat .fallback 2>/dev/null)" = "$version" ] && [ -e "$version" ] && [ ! -e .replaced ]; then
     mv "$version" .replaced
 fi
 [ ! -e "$version" ] || mv "$version" ".old-$version"
 mv ".new-$version" "$version"
+sync .
 rm -rf ".old-$version" "$archive.part" # what a broken transfer leaves
 # SELinux lets systemd start only what is labelled as a program
 ! command -v restorecon >/dev/null || restorecon -R "$version"
