@@ -21,4 +21,6 @@ done >new-folders
     iptables -w -S FORWARD | head -n 1 >policy4
     ip6tables -w -S FORWARD | head -n 1 >policy6
 } 2>/dev/null || :
+# Otherwise a power loss can leave empty copies, which would later replace the real files.
+sync ./* . 2>/dev/null || :
 [ -e ../found ] || mv ../found.new ../found

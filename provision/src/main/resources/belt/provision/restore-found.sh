@@ -17,6 +17,7 @@ if [ "$(cat /proc/sys/kernel/hostname)" = "$1" ]; then
     else
         grep -s "$own" hosts | cat hosts.now - >/etc/hosts
     fi
+    sync /etc/hosts /etc/hostname 2>/dev/null
 fi
 [ -s group ] || groupdel belt 2>/dev/null || delgroup belt 2>/dev/null
 # the tasks' way out; the engine keeps it while a container uses it

@@ -40,7 +40,9 @@ objection() {
 
 put() { # FILE; owner and mode stay
     cp -p "$config" "$config.new" 2>/dev/null
-    cat "$1" >"$config.new" && mv "$config.new" "$config"
+    cat "$1" >"$config.new" || return
+    sync "$config.new" 2>/dev/null
+    mv "$config.new" "$config"
 }
 
 restart() {
@@ -85,6 +87,7 @@ if [ -n "$why" ]; then
     finish 1
 fi
 [ -e $former ] || cp -p "$config" $former 2>/dev/null || : >$former
+sync $former 2>/dev/null # an empty copy would mean that there was no file
 put $next || exit 1
 if [ -n "$pid" ]; then
     ask version >/dev/null # a signal would end an engine that is still starting

@@ -6,6 +6,7 @@ if [ -d /run/systemd/system ] && command -v hostnamectl >/dev/null; then
     hostnamectl set-hostname "$name"
 else
     echo "$name" >/etc/hostname
+    sync /etc/hostname 2>/dev/null || :
     hostname "$name"
 fi
 [ "$hosts_line" = yes ] || exit 0
@@ -13,4 +14,5 @@ fi
 grep -v '^127\.0\.1\.1[[:space:]]' /etc/hosts >/etc/.hosts.belt || :
 echo "127.0.1.1 $name" >>/etc/.hosts.belt
 cat /etc/.hosts.belt >/etc/hosts
+sync /etc/hosts 2>/dev/null || :
 rm /etc/.hosts.belt

@@ -4,4 +4,5 @@
 cp -p "$1" "$1.before-belt" && sed -i -E \
     -e 's#[[:space:]](-H|--host)[[:space:]=]*tcp://[^[:space:]]+##g' \
     -e 's#[[:space:]]--tls(cacert|cert|key)[[:space:]=]+[^[:space:]]+##g' \
-    -e 's#[[:space:]]--tls(verify)?(=[^[:space:]]+)?([[:space:]]|$)#\3#g' "$1"
+    -e 's#[[:space:]]--tls(verify)?(=[^[:space:]]+)?([[:space:]]|$)#\3#g' "$1" || exit
+sync "$1" "$1.before-belt" 2>/dev/null || true
