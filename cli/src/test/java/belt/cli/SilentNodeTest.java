@@ -147,14 +147,29 @@ class SilentNodeTest {
 
     @Test
     void doesNotUndoAnAdoptionWhoseOldContainersAreGone() {
-        cluster.belt(UP);
-        var open =
-                new OpenAdoption(cluster.node("node2").id(), "killed", List.of(), List.of(), false);
-        cluster.api().resources().change(OpenAdoption.KIND, "shop", _ -> Optional.of(open));
+        leaveAdoptionUnfinished();
         silenceUntil(server::start);
 
         assertThat(cluster.belt(10, "compose down").err).contains("were removed");
         assertThat(cluster.api().services().list()).hasSize(1);
+    }
+
+    @Test
+    void doesNotUndoAnAdoptionIfItsNodeGoesDown() {
+        OpenAdoption open = leaveAdoptionUnfinished();
+        silenceUntil(this::declareDown);
+
+        assertThat(cluster.belt(7, "compose down").err).contains("node node2 is not responding");
+        assertThat(cluster.api().services().list()).hasSize(1);
+        assertThat(cluster.api().resources().find(OpenAdoption.KIND, "shop")).contains(open);
+    }
+
+    private OpenAdoption leaveAdoptionUnfinished() {
+        cluster.belt(UP);
+        var open =
+                new OpenAdoption(cluster.node("node2").id(), "killed", List.of(), List.of(), false);
+        cluster.api().resources().change(OpenAdoption.KIND, "shop", _ -> Optional.of(open));
+        return open;
     }
 
     @Test

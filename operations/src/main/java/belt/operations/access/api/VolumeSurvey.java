@@ -47,19 +47,16 @@ public record VolumeSurvey(Map<String, NodeVolumes> answers, List<NodeSummary> d
         Deadline quiet = Deadline.in(NOTICE_DELAY);
         while (true) {
             pending.stream().filter(node -> node.state() == NodeState.DOWN).forEach(down::add);
-            List<String> asked =
+            List<NodeSummary> asked =
                     pending.stream()
                             .filter(node -> node.state() != NodeState.DOWN && node.knowsVolumes())
-                            .map(NodeSummary::id)
                             .toList();
             asked.stream()
+                    .map(NodeSummary::id)
                     .gather(Gatherers.windowFixed(BATCH_SIZE))
                     .forEach(batch -> answers.putAll(manager.volumes().survey(batch)));
             List<NodeSummary> silent =
-                    pending.stream()
-                            .filter(node ->
-                                    asked.contains(node.id()) && !answers.containsKey(node.id()))
-                            .toList();
+                    asked.stream().filter(node -> !answers.containsKey(node.id())).toList();
             if (silent.isEmpty()) {
                 return new VolumeSurvey(Map.copyOf(answers), List.copyOf(down));
             }

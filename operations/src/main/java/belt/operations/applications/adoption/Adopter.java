@@ -13,13 +13,13 @@ import belt.core.StopRequest;
 import belt.model.ClaimChange;
 import belt.model.Dialect;
 import belt.model.NodeId;
+import belt.model.NodeVolumes;
 import belt.model.ServiceSpec;
 import belt.model.state.CompletedAdoption;
 import belt.model.state.OpenAdoption;
 import belt.model.state.StackReleases;
 import belt.operations.Progress;
 import belt.operations.access.api.Apis;
-import belt.operations.access.api.VolumeSurvey;
 import belt.operations.applications.image.ImageDelivery;
 import belt.operations.applications.project.DeployedProject;
 import belt.operations.applications.project.OneOff;
@@ -273,10 +273,15 @@ public final class Adopter {
 
     private void recover(String name) throws InterruptedException {
         try {
-            if (findUnfinished(name).filter(this::isOwn).isPresent()) {
-                // The new containers may be what overloads the node, so its silence must not delay
-                // this.
-                undo(name, false);
+            OpenAdoption open = findUnfinished(name).filter(this::isOwn).orElse(null);
+            if (open != null) {
+                // The new containers may be overloading the node, so do not wait for its answer.
+                NodeSummary node = manager().nodes().require(open.nodeId());
+                NodeVolumes answer = manager().volumes().survey(List.of(node.id())).get(node.id());
+                if (answer != null) {
+                    ExistingProject.requireContainers(manager(), name, node, answer);
+                }
+                restore(name, node);
             }
         } catch (BeltException e) {
             out.warn(
@@ -298,10 +303,15 @@ public final class Adopter {
 
     /// Removes what an unfinished adoption has created, and starts the old containers. Ignores a request to stop, which may be the reason for the call.
     public void undo(String name) throws InterruptedException {
-        undo(name, true);
+        OpenAdoption open = findUnfinished(name).orElseThrow(() -> superseded(name));
+        NodeSummary node = manager().nodes().require(open.nodeId());
+        String purpose = "return project " + name + " to Docker Compose";
+        NodeVolumes answer = ExistingProject.awaitAnswer(manager(), node, purpose, out);
+        ExistingProject.requireContainers(manager(), name, node, answer);
+        restore(name, node);
     }
 
-    private void undo(String name, boolean awaitsNode) throws InterruptedException {
+    private void restore(String name, NodeSummary node) throws InterruptedException {
         ClusterClient manager = manager();
         OpenAdoption open =
                 manager.resources()
@@ -310,23 +320,13 @@ public final class Adopter {
                                 name,
                                 stored ->
                                         Optional.of(
-                                                stored.filter(each -> !each.committed())
+                                                stored.filter(each ->
+                                                                !each.committed()
+                                                                        && each.nodeId()
+                                                                                .equals(node.id()))
                                                         .orElseThrow(() -> superseded(name))
                                                         .ownedBy(owner)))
                         .orElseThrow();
-        NodeSummary node = manager.nodes().require(open.nodeId());
-        ExistingProject.requireContainers(
-                manager,
-                name,
-                node,
-                awaitsNode
-                        ? VolumeSurvey.of(
-                                        manager,
-                                        List.of(node),
-                                        "return project " + name + " to Docker Compose",
-                                        out)
-                                .answers()
-                        : manager.volumes().survey(List.of(node.id())));
         out.say("returning " + name + " to Docker Compose on " + node.hostname());
         boolean hasHistory = manager.resources().find(CompletedAdoption.KIND, name).isPresent();
         // This also stops a deployment that is still running.

@@ -192,16 +192,9 @@ public record ExistingProject(String name, NodeSummary node, List<ComposeContain
     }
 
     /// Undoing an adoption without the old containers would leave nothing running, and detach the bind directories.
-    ///
-    /// @param answers of a survey that asked the node
     static void requireContainers(
-            ClusterClient manager,
-            String name,
-            NodeSummary node,
-            Map<String, NodeVolumes> answers) {
-        NodeVolumes answer = answers.get(node.id());
-        if (answer != null
-                && !byProject(answer).containsKey(name)
+            ClusterClient manager, String name, NodeSummary node, NodeVolumes answer) {
+        if (!byProject(answer).containsKey(name)
                 && !LiveStack.of(manager).of(name).services().isEmpty()) {
             throw new BeltException.Refused(
                             StackProblem.ADOPTION,
@@ -214,7 +207,17 @@ public record ExistingProject(String name, NodeSummary node, List<ComposeContain
     private static ExistingProject resume(
             ClusterClient manager, String name, NodeSummary node, Reporter out)
             throws InterruptedException {
-        String purpose = "resume the adoption of project " + name;
+        NodeVolumes answer =
+                awaitAnswer(manager, node, "resume the adoption of project " + name, out);
+        return new ExistingProject(name, node, byProject(answer).getOrDefault(name, List.of()));
+    }
+
+    /// Waits until the node lists what it has, and fails if the node is down.
+    ///
+    /// @param purpose completes the sentence "cannot …"
+    static NodeVolumes awaitAnswer(
+            ClusterClient manager, NodeSummary node, String purpose, Reporter out)
+            throws InterruptedException {
         NodeVolumes answer =
                 VolumeSurvey.of(manager, List.of(node), purpose, out).answers().get(node.id());
         if (answer == null) {
@@ -224,7 +227,7 @@ public record ExistingProject(String name, NodeSummary node, List<ComposeContain
                                     .formatted(purpose, node.hostname()))
                     .withRemedy("belt why " + node.hostname());
         }
-        return new ExistingProject(name, node, byProject(answer).getOrDefault(name, List.of()));
+        return answer;
     }
 
     private static VolumeSurvey survey(
