@@ -18,3 +18,4 @@ if [ "$(cat "/proc/$pid/comm" 2>/dev/null)" = dockerd ]; then
     done
 fi
 if [ -n "$1" ]; then put "$1"; else rm -f $config; fi
+sync /etc/docker 2>/dev/null || :
