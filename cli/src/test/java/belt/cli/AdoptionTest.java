@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import belt.client.ClientProblem;
 import belt.core.BeltException;
+import belt.core.RandomId;
 import belt.daemon.testkit.TestNode;
 import belt.http.swarm.adoption.AdoptionApi;
 import belt.model.AdoptionRequest;
@@ -48,6 +49,7 @@ class AdoptionTest {
         final List<String> calls = new CopyOnWriteArrayList<>();
         final List<AdoptionRequest> requests = new CopyOnWriteArrayList<>();
         volatile Runnable afterPrepare = () -> {};
+        volatile boolean silent;
         volatile Set<String> failing = Set.of();
         volatile List<ComposeContainer> containers =
                 List.of(
@@ -56,6 +58,15 @@ class AdoptionTest {
                                 new Data("shop_data", "/data", true),
                                 new Data(ANONYMOUS, "/cache", true)),
                         container("web", new Data("/srv/shop/uploads", "/uploads", true)));
+
+        NodeVolumes readDisk() {
+            if (silent) {
+                throw new BeltException.Unreachable(
+                        ClientProblem.UNREACHABLE, "the engine is busy");
+            }
+            return NodeVolumes.NONE.withWriters(
+                    new VolumeWriters(List.of(), List.of(), containers));
+        }
 
         private void call(String name) {
             calls.add(name + " " + cluster.api().services().list().size());
@@ -131,11 +142,7 @@ class AdoptionTest {
         cluster = HostedCluster.startAlone();
         TestNode node = cluster.hosts().nodes().node("node1");
         node.stop();
-        node.machine()
-                .adopting(server)
-                .holding(() ->
-                        NodeVolumes.NONE.withWriters(
-                                new VolumeWriters(List.of(), List.of(), server.containers)));
+        node.machine().adopting(server).holding(server::readDisk);
         node.start();
         cluster.hosts().nodes().awaitReady();
         cluster.await(
@@ -243,6 +250,37 @@ class AdoptionTest {
         server.failing = Set.of();
         cluster.belt(UP);
         assertThat(server.containers).isEmpty();
+    }
+
+    @Test
+    void ignoresTheUnfinishedAdoptionOfARemovedNode() throws IOException {
+        List<ComposeContainer> old = server.containers;
+        server.containers = List.of();
+        write(PROJECT.replace(", volumes: [\"./uploads:/uploads\"]", ""));
+        var open = new OpenAdoption(RandomId.next(), "killed", List.of(), List.of(), false);
+        cluster.api().resources().change(OpenAdoption.KIND, "shop", _ -> Optional.of(open));
+        cluster.belt(UP);
+        server.containers = old;
+
+        cluster.belt(UP);
+
+        assertThat(server.requests).isEmpty();
+        assertThat(cluster.api().services().list()).hasSize(2);
+    }
+
+    @Test
+    void keepsTheOnlyContainersIfAResumedAdoptionFailsWhileTheNodeIsSilent() throws IOException {
+        server.containers = List.of();
+        write(PROJECT.replace(", volumes: [\"./uploads:/uploads\"]", ""));
+        cluster.belt(UP);
+        var open =
+                new OpenAdoption(cluster.node("node1").id(), "killed", List.of(), List.of(), false);
+        cluster.api().resources().change(OpenAdoption.KIND, "shop", _ -> Optional.of(open));
+        server.afterPrepare = () -> server.silent = true;
+        server.failing = Set.of("stop");
+
+        assertThat(cluster.belt(1, UP).err).contains("is unfinished", "node1 is not responding");
+        assertThat(cluster.api().services().list()).hasSize(2);
     }
 
     @Test

@@ -13,6 +13,7 @@ import belt.core.StopRequest;
 import belt.model.ClaimChange;
 import belt.model.Dialect;
 import belt.model.NodeId;
+import belt.model.NodeState;
 import belt.model.NodeVolumes;
 import belt.model.ServiceSpec;
 import belt.model.state.CompletedAdoption;
@@ -151,7 +152,7 @@ public final class Adopter {
                                                     .orElseThrow(() -> superseded(name))
                                                     .commit()));
         } catch (BeltException | InterruptedException e) {
-            recover(name);
+            recover(adoption.project());
             if (e instanceof BeltException.StillRunning late) {
                 throw new BeltException.OperationFailed(
                         ServiceProblem.DOES_NOT_RUN, String.valueOf(late.getMessage()), late);
@@ -171,7 +172,7 @@ public final class Adopter {
         ExistingProject project = adoption.project();
         ClusterClient manager = manager();
         manager.resources().requireSupport(OpenAdoption.KIND, "adopting a Compose project");
-        if (manager.resources().find(OpenAdoption.KIND, project.name()).isEmpty()
+        if (ExistingProject.openAdoption(manager, project.name()).isEmpty()
                 && !LiveStack.of(manager).of(project.name()).services().isEmpty()) {
             throw superseded(project.name());
         }
@@ -271,7 +272,8 @@ public final class Adopter {
         manager().resources().remove(OpenAdoption.KIND, name);
     }
 
-    private void recover(String name) throws InterruptedException {
+    private void recover(ExistingProject project) throws InterruptedException {
+        String name = project.name();
         try {
             OpenAdoption open = findUnfinished(name).filter(this::isOwn).orElse(null);
             if (open != null) {
@@ -280,6 +282,8 @@ public final class Adopter {
                 NodeVolumes answer = manager().volumes().survey(List.of(node.id())).get(node.id());
                 if (answer != null) {
                     ExistingProject.requireContainers(manager(), name, node, answer);
+                } else if (node.state() == NodeState.DOWN || project.containers().isEmpty()) {
+                    throw ExistingProject.notResponding(node, "restore the old containers");
                 }
                 restore(name, node);
             }
@@ -292,13 +296,7 @@ public final class Adopter {
 
     /// The project's adoption, if it can still be undone.
     public Optional<OpenAdoption> findUnfinished(String name) throws InterruptedException {
-        ClusterClient manager = manager();
-        return manager.resources()
-                .find(OpenAdoption.KIND, name)
-                .filter(open ->
-                        !open.committed()
-                                && manager.nodes().list().stream()
-                                        .anyMatch(node -> node.id().equals(open.nodeId())));
+        return ExistingProject.openAdoption(manager(), name).filter(open -> !open.committed());
     }
 
     /// Removes what an unfinished adoption has created, and starts the old containers. Ignores a request to stop, which may be the reason for the call.

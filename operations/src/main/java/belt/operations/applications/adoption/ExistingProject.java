@@ -55,22 +55,18 @@ public record ExistingProject(String name, NodeSummary node, List<ComposeContain
             Reporter out)
             throws InterruptedException {
         String name = spec.name();
-        Optional<OpenAdoption> open = manager.resources().find(OpenAdoption.KIND, name);
+        Optional<OpenAdoption> open = openAdoption(manager, name);
         if (open.isEmpty() && !live.of(name).services().isEmpty()) {
             return Optional.empty();
         }
-        List<NodeSummary> nodes = manager.nodes().list();
-        Optional<NodeSummary> begun =
-                open.flatMap(adoption ->
-                        nodes.stream()
-                                .filter(node -> node.id().equals(adoption.nodeId()))
-                                .findFirst());
-        if (begun.isPresent()) {
+        if (open.isPresent()) {
+            NodeSummary node = manager.nodes().require(open.get().nodeId());
             return Optional.of(
-                    open.orElseThrow().committed()
-                            ? new ExistingProject(name, begun.get(), List.of())
-                            : resume(manager, name, begun.get(), out).limitedTo(spec, inactive));
+                    open.get().committed()
+                            ? new ExistingProject(name, node, List.of())
+                            : resume(manager, name, node, out).limitedTo(spec, inactive));
         }
+        List<NodeSummary> nodes = manager.nodes().list();
         VolumeSurvey survey = survey(manager, name, nodes, out);
         List<ExistingProject> all = projectsIn(survey, nodes);
         List<ExistingProject> found =
@@ -101,6 +97,15 @@ public record ExistingProject(String name, NodeSummary node, List<ComposeContain
                 .findFirst()
                 .map(each -> each.limitedTo(spec, inactive))
                 .filter(each -> !each.containers().isEmpty());
+    }
+
+    /// The record of a node that has been removed is ignored. Otherwise a later adoption could replace the cluster's own project.
+    static Optional<OpenAdoption> openAdoption(ClusterClient manager, String name) {
+        return manager.resources()
+                .find(OpenAdoption.KIND, name)
+                .filter(open ->
+                        manager.nodes().list().stream()
+                                .anyMatch(node -> node.id().equals(open.nodeId())));
     }
 
     /// Whether any node has containers of Docker Compose for this project.
@@ -221,13 +226,17 @@ public record ExistingProject(String name, NodeSummary node, List<ComposeContain
         NodeVolumes answer =
                 VolumeSurvey.of(manager, List.of(node), purpose, out).answers().get(node.id());
         if (answer == null) {
-            throw new BeltException.Unreachable(
-                            ClientProblem.UNREACHABLE,
-                            "cannot %s: node %s is not responding"
-                                    .formatted(purpose, node.hostname()))
-                    .withRemedy("belt why " + node.hostname());
+            throw notResponding(node, purpose);
         }
         return answer;
+    }
+
+    static BeltException notResponding(NodeSummary node, String purpose) {
+        return new BeltException.Unreachable(
+                        ClientProblem.UNREACHABLE,
+                        "cannot %s: node %s is not responding".formatted(purpose, node.hostname()))
+                .withDetail("start or repair the node; if it is lost, remove it from the cluster")
+                .withRemedy("belt why " + node.hostname());
     }
 
     private static VolumeSurvey survey(
