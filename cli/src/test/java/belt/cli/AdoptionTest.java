@@ -3,6 +3,7 @@ package belt.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import belt.client.ClientProblem;
+import belt.client.SharedFile;
 import belt.core.BeltException;
 import belt.core.RandomId;
 import belt.daemon.testkit.TestNode;
@@ -253,11 +254,45 @@ class AdoptionTest {
     }
 
     @Test
+    void aFailedAdoptionRemovesReleasesAndSecretsOnlyIfTheClusterHadNone() throws IOException {
+        Files.writeString(cluster.folder().resolve("key.txt"), "first");
+        write(
+                """
+                name: shop
+                services:
+                  web: {image: "web:2", secrets: [key], deploy: {update_config: {monitor: 1ms}}}
+                secrets: {key: {file: ./key.txt}}
+                """);
+        server.containers = List.of(container("web"));
+        server.failing = Set.of("stop");
+        cluster.belt(1, UP);
+        assertThat(cluster.api().resources().find(StackReleases.KIND, "shop")).isEmpty();
+        assertThat(cluster.api().files().list(SharedFile.Kind.SECRET)).isEmpty();
+
+        server.containers = List.of();
+        cluster.belt(UP);
+        cluster.belt("compose down");
+        List<SharedFile> secrets = cluster.api().files().list(SharedFile.Kind.SECRET);
+        StackReleases before =
+                cluster.api().resources().find(StackReleases.KIND, "shop").orElseThrow();
+        assertThat(secrets).isNotEmpty();
+        assertThat(before.earlier()).isNotEmpty();
+
+        server.containers = List.of(container("web"));
+        assertThat(cluster.belt(1, UP).err).contains("stop failed");
+
+        assertThat(cluster.api().files().list(SharedFile.Kind.SECRET)).containsAll(secrets);
+        assertThat(cluster.api().resources().find(StackReleases.KIND, "shop"))
+                .hasValueSatisfying(
+                        after -> assertThat(after.earlier()).isEqualTo(before.earlier()));
+    }
+
+    @Test
     void ignoresTheUnfinishedAdoptionOfARemovedNode() throws IOException {
         List<ComposeContainer> old = server.containers;
         server.containers = List.of();
         write(PROJECT.replace(", volumes: [\"./uploads:/uploads\"]", ""));
-        var open = new OpenAdoption(RandomId.next(), "killed", List.of(), List.of(), false);
+        var open = new OpenAdoption(RandomId.next(), "killed", List.of(), List.of(), false, true);
         cluster.api().resources().change(OpenAdoption.KIND, "shop", _ -> Optional.of(open));
         cluster.belt(UP);
         server.containers = old;
@@ -274,7 +309,8 @@ class AdoptionTest {
         write(PROJECT.replace(", volumes: [\"./uploads:/uploads\"]", ""));
         cluster.belt(UP);
         var open =
-                new OpenAdoption(cluster.node("node1").id(), "killed", List.of(), List.of(), false);
+                new OpenAdoption(
+                        cluster.node("node1").id(), "killed", List.of(), List.of(), false, true);
         cluster.api().resources().change(OpenAdoption.KIND, "shop", _ -> Optional.of(open));
         server.afterPrepare = () -> server.silent = true;
         server.failing = Set.of("stop");
@@ -323,7 +359,8 @@ class AdoptionTest {
         cluster.belt(UP);
         server.calls.clear();
         var open =
-                new OpenAdoption(cluster.node("node1").id(), "killed", List.of(), List.of(), false);
+                new OpenAdoption(
+                        cluster.node("node1").id(), "killed", List.of(), List.of(), false, true);
         cluster.api().resources().change(OpenAdoption.KIND, "shop", _ -> Optional.of(open));
         assertThat(cluster.belt(10, "compose down").err).contains("were removed");
         assertThat(server.calls).isEmpty();

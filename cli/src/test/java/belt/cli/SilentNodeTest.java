@@ -167,7 +167,8 @@ class SilentNodeTest {
     private OpenAdoption leaveAdoptionUnfinished() {
         cluster.belt(UP);
         var open =
-                new OpenAdoption(cluster.node("node2").id(), "killed", List.of(), List.of(), false);
+                new OpenAdoption(
+                        cluster.node("node2").id(), "killed", List.of(), List.of(), false, true);
         cluster.api().resources().change(OpenAdoption.KIND, "shop", _ -> Optional.of(open));
         return open;
     }

@@ -10,8 +10,14 @@ import java.util.List;
 /// @param running the services that ran under Docker Compose, and so must run afterwards
 /// @param claims the claims that the adoption creates
 /// @param committed whether the new containers were verified; only the removal of the old ones remains
+/// @param firstRelease whether the cluster had no release, secret or config of the project, so that undoing the adoption can remove them all
 public record OpenAdoption(
-        String nodeId, String owner, List<String> running, List<String> claims, boolean committed) {
+        String nodeId,
+        String owner,
+        List<String> running,
+        List<String> claims,
+        boolean committed,
+        boolean firstRelease) {
 
     public static final ResourceType<OpenAdoption> KIND =
             new ResourceType<>(
@@ -20,10 +26,10 @@ public record OpenAdoption(
                     ResourceAccess.of(ResourceAccess.Level.READ, ResourceAccess.Level.ADMIN));
 
     public OpenAdoption ownedBy(String command) {
-        return new OpenAdoption(nodeId, command, running, claims, committed);
+        return new OpenAdoption(nodeId, command, running, claims, committed, firstRelease);
     }
 
     public OpenAdoption commit() {
-        return new OpenAdoption(nodeId, owner, running, claims, true);
+        return new OpenAdoption(nodeId, owner, running, claims, true, firstRelease);
     }
 }

@@ -172,17 +172,22 @@ public final class Adopter {
         ExistingProject project = adoption.project();
         ClusterClient manager = manager();
         manager.resources().requireSupport(OpenAdoption.KIND, "adopting a Compose project");
-        if (ExistingProject.openAdoption(manager, project.name()).isEmpty()
-                && !LiveStack.of(manager).of(project.name()).services().isEmpty()) {
+        boolean resumed = ExistingProject.openAdoption(manager, project.name()).isPresent();
+        LiveStack live = LiveStack.of(manager).of(project.name());
+        if (!resumed && !live.services().isEmpty()) {
             throw superseded(project.name());
         }
+        boolean firstRelease =
+                live.files().isEmpty()
+                        && manager.resources().find(StackReleases.KIND, project.name()).isEmpty();
         var fresh =
                 new OpenAdoption(
                         project.node().id(),
                         owner,
                         project.mustRun(adoption.spec()),
                         unclaimed(adoption),
-                        false);
+                        /* committed= */ false,
+                        firstRelease);
         return manager.resources()
                 .change(
                         OpenAdoption.KIND,
@@ -326,14 +331,13 @@ public final class Adopter {
                                                         .ownedBy(owner)))
                         .orElseThrow();
         out.say("returning " + name + " to Docker Compose on " + node.hostname());
-        boolean hasHistory = manager.resources().find(CompletedAdoption.KIND, name).isPresent();
         // This also stops a deployment that is still running.
         manager.resources()
                 .change(
                         StackReleases.KIND,
                         name,
                         stored ->
-                                stored.filter(_ -> hasHistory)
+                                stored.filter(_ -> !open.firstRelease())
                                         .map(releases -> releases.withDeployment(RandomId.next())));
         LiveStack created = LiveStack.of(manager).of(name);
         created.services().stream()
@@ -345,7 +349,7 @@ public final class Adopter {
         requireOwn(name);
         apis.ofNode(node).adoption(name).undo();
         requireOwn(name);
-        if (!hasHistory) {
+        if (open.firstRelease()) {
             created.files().forEach(file -> manager.files().remove(file.kind(), file.id()));
         }
         manager.volumes().claims().stream()
