@@ -288,6 +288,33 @@ class AdoptionTest {
     }
 
     @Test
+    void anEarlierReleaseOutlastsAnAdoptionWhoseContainersDoNotRun() throws IOException {
+        cluster.hosts().nodes().tasks().exit(task -> task.spec().image().equals("web:broken"), 1);
+        String project =
+                """
+                name: shop
+                services:
+                  web: {image: "web:%s", deploy: {update_config: {monitor: 1ms}}}
+                """;
+        server.containers = List.of();
+        write(project.formatted("2"));
+        cluster.belt(UP);
+        cluster.belt("compose down");
+
+        server.containers = List.of(container("web"));
+        write(project.formatted("broken"));
+        cluster.belt(1, UP);
+        assertThat(server.calls).containsExactly("stop 0", "undo 0");
+
+        server.containers = List.of();
+        write(project.formatted("3"));
+        cluster.belt(UP);
+        cluster.belt("compose rollback -y");
+
+        assertThat(cluster.api().services().require("shop_web").spec().image()).isEqualTo("web:2");
+    }
+
+    @Test
     void ignoresTheUnfinishedAdoptionOfARemovedNode() throws IOException {
         List<ComposeContainer> old = server.containers;
         server.containers = List.of();

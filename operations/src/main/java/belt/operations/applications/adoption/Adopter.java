@@ -336,9 +336,7 @@ public final class Adopter {
                 .change(
                         StackReleases.KIND,
                         name,
-                        stored ->
-                                stored.filter(_ -> !open.firstRelease())
-                                        .map(releases -> releases.withDeployment(RandomId.next())));
+                        stored -> stored.filter(_ -> !open.firstRelease()).map(Adopter::abandon));
         LiveStack created = LiveStack.of(manager).of(name);
         created.services().stream()
                 .sorted(RouteExposure.removalOrder())
@@ -357,6 +355,12 @@ public final class Adopter {
                 .forEach(manager.volumes()::removeClaim);
         manager.resources().remove(OpenAdoption.KIND, name);
         out.say("the containers of Docker Compose are restored");
+    }
+
+    /// Marks the deployment as failed. A finished one without services would count as a removed project, whose releases are discarded.
+    private static StackReleases abandon(StackReleases releases) {
+        return releases.withDeployment(RandomId.next())
+                .withFinished(releases.currentSaved() && releases.finished());
     }
 
     private static void retry(Duration timeout, Action action) throws InterruptedException {
