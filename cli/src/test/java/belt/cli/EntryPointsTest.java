@@ -3,8 +3,8 @@ package belt.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import belt.client.ClusterClient;
-import belt.client.JsonObject;
 import belt.client.ServiceSummary;
+import belt.core.json.JsonObject;
 import belt.daemon.testkit.TestNode;
 import belt.model.Dialect;
 import belt.model.route.ProxyLabels;

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import belt.cli.fake.ServedCluster;
-import belt.client.JsonObject;
+import belt.core.json.JsonObject;
 import belt.daemon.testkit.FakeTask;
 import belt.http.server.ApiHandler;
 import belt.model.Service;

@@ -2,7 +2,7 @@ package belt.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import belt.client.JsonObject;
+import belt.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,7 +2,7 @@ package belt.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import belt.client.JsonObject;
+import belt.core.json.JsonObject;
 import belt.core.json.JsonReader;
 import belt.core.testkit.BeltClasses;
 import belt.model.ServiceSpec;

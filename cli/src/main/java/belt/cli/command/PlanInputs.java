@@ -2,12 +2,12 @@ package belt.cli.command;
 
 import belt.cli.output.Out;
 import belt.cli.term.Io;
-import belt.client.JsonObject;
 import belt.core.BeltException;
 import belt.core.FileFailure;
 import belt.core.RandomId;
 import belt.core.Sha256;
 import belt.core.json.Json;
+import belt.core.json.JsonObject;
 import belt.operations.workspace.invocation.RequestProblem;
 import belt.operations.workspace.plan.PlanContent;
 import java.io.IOException;

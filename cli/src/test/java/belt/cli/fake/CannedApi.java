@@ -1,6 +1,6 @@
 package belt.cli.fake;
 
-import belt.client.JsonObject;
+import belt.core.json.JsonObject;
 import belt.model.ContainerFeatures;
 import belt.pki.OperatorCa;
 import com.sun.net.httpserver.HttpExchange;

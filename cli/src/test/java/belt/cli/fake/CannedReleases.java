@@ -1,7 +1,7 @@
 package belt.cli.fake;
 
-import belt.client.JsonObject;
 import belt.core.StackLabel;
+import belt.core.json.JsonObject;
 import belt.model.ServiceSpec;
 import belt.model.state.Release;
 import belt.model.state.StackReleases;

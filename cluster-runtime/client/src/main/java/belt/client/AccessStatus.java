@@ -1,5 +1,7 @@
 package belt.client;
 
+import belt.core.json.JsonObject;
+
 /// How far a node has followed the cluster's access policy.
 ///
 /// @param revision of the policy that the node has applied, or failed to apply

@@ -1,6 +1,7 @@
 package belt.client;
 
 import belt.core.BeltException;
+import belt.core.json.JsonObject;
 import belt.model.AdoptionRequest;
 import belt.model.ServiceSpec;
 import belt.spec.json.SpecCodec;

@@ -1,6 +1,7 @@
 package belt.client;
 
 import belt.core.BeltException;
+import belt.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;

@@ -7,6 +7,7 @@ import belt.client.link.TcpTunnel;
 import belt.client.link.Upload;
 import belt.core.BeltException;
 import belt.core.Secret;
+import belt.core.json.JsonObject;
 import belt.model.Deployment;
 import java.io.IOException;
 import java.io.InputStream;

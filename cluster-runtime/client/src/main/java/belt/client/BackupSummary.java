@@ -1,5 +1,6 @@
 package belt.client;
 
+import belt.core.json.JsonObject;
 import belt.model.backup.VolumeSnapshot;
 import java.time.Instant;
 import java.util.Optional;

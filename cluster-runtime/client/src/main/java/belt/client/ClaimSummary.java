@@ -1,6 +1,7 @@
 package belt.client;
 
 import belt.core.ClaimLabel;
+import belt.core.json.JsonObject;
 import belt.model.LocalVolume;
 import belt.model.Mount;
 import belt.model.NodeVolumes;

@@ -1,5 +1,6 @@
 package belt.client;
 
+import belt.core.json.JsonObject;
 import java.time.Duration;
 import java.util.List;
 import java.util.OptionalLong;

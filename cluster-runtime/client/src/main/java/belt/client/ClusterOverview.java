@@ -1,6 +1,7 @@
 package belt.client;
 
 import belt.core.Words;
+import belt.core.json.JsonObject;
 import belt.model.Availability;
 import belt.model.NodeCondition;
 import belt.model.NodeState;

@@ -4,6 +4,7 @@ import static belt.client.ApiRequests.retried;
 
 import belt.core.BeltException;
 import belt.core.Secret;
+import belt.core.json.JsonObject;
 import belt.model.ClusterSpec;
 import belt.model.ExternalCa;
 import belt.model.SigningCa;

@@ -1,5 +1,6 @@
 package belt.client;
 
+import belt.core.json.JsonObject;
 import belt.model.ClusterSpec;
 import belt.model.NodeDescription;
 import belt.spec.json.SpecCodec;

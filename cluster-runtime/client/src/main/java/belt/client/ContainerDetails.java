@@ -1,5 +1,7 @@
 package belt.client;
 
+import belt.core.json.JsonObject;
+
 /// What only the engine of its node knows about a container.
 public record ContainerDetails(Health health, int exitCode) {
     public enum Health {

@@ -2,6 +2,7 @@ package belt.client;
 
 import belt.client.link.Upload;
 import belt.core.BeltException;
+import belt.core.json.JsonObject;
 import java.io.InputStream;
 import java.util.Base64;
 import java.util.Optional;

@@ -1,5 +1,6 @@
 package belt.client;
 
+import belt.core.json.JsonObject;
 import java.util.Set;
 
 /// A container of a node's engine.

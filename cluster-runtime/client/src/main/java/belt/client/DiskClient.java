@@ -1,5 +1,6 @@
 package belt.client;
 
+import belt.core.json.JsonObject;
 import belt.model.CopyMetadata;
 import belt.model.InactiveCopy;
 import belt.model.NodeVolumes;

@@ -1,5 +1,6 @@
 package belt.client;
 
+import belt.core.json.JsonObject;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

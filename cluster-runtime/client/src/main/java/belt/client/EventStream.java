@@ -2,6 +2,7 @@ package belt.client;
 
 import belt.client.link.Connection;
 import belt.core.BeltException;
+import belt.core.json.JsonObject;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;

@@ -4,6 +4,7 @@ import static belt.client.ApiRequests.word;
 
 import belt.core.BeltException;
 import belt.core.Bytes;
+import belt.core.json.JsonObject;
 import belt.model.FileSpec;
 import belt.spec.json.SpecCodec;
 import java.util.Base64;

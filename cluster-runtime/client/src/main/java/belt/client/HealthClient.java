@@ -1,5 +1,6 @@
 package belt.client;
 
+import belt.core.json.JsonObject;
 import belt.model.health.ClusterProblem;
 import belt.model.health.ProblemKind;
 import java.util.List;

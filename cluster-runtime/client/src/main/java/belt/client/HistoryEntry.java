@@ -1,5 +1,6 @@
 package belt.client;
 
+import belt.core.json.JsonObject;
 import belt.model.AccessEvent;
 import belt.model.Deployment;
 import belt.model.Edit;

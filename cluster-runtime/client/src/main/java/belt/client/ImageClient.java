@@ -11,6 +11,7 @@ import belt.client.link.Patience;
 import belt.client.link.Upload;
 import belt.core.BeltException;
 import belt.core.Secret;
+import belt.core.json.JsonObject;
 import belt.model.image.BuildStream;
 import belt.model.image.BuilderInfo;
 import belt.model.image.ClusterImage;

@@ -1,5 +1,6 @@
 package belt.client;
 
+import belt.core.json.JsonObject;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;

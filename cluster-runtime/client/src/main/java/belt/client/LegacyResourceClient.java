@@ -2,6 +2,7 @@ package belt.client;
 
 import belt.core.BeltException;
 import belt.core.Bytes;
+import belt.core.json.JsonObject;
 import belt.model.ResourceType;
 import belt.model.StoredFile;
 import belt.model.StoredResource;

@@ -3,6 +3,7 @@ package belt.client;
 import belt.core.BeltException;
 import belt.core.Secret;
 import belt.core.Words;
+import belt.core.json.JsonObject;
 import belt.model.Availability;
 import belt.model.NodeSpec;
 import belt.spec.json.SpecCodec;

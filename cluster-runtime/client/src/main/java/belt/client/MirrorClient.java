@@ -4,6 +4,7 @@ import belt.client.mirror.LeaseAnswer;
 import belt.client.mirror.MirrorParts;
 import belt.core.BeltException;
 import belt.core.Bytes;
+import belt.core.json.JsonObject;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Base64;

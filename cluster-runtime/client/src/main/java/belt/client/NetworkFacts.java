@@ -1,5 +1,6 @@
 package belt.client;
 
+import belt.core.json.JsonObject;
 import java.time.Instant;
 import java.util.List;
 

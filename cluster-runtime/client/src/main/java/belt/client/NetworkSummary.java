@@ -1,5 +1,6 @@
 package belt.client;
 
+import belt.core.json.JsonObject;
 import belt.model.NetworkSpec;
 import belt.spec.json.SpecCodec;
 import java.util.List;

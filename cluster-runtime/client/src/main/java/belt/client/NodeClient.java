@@ -4,6 +4,7 @@ import static belt.client.ApiRequests.filters;
 import static belt.client.ApiRequests.retried;
 import static belt.client.ApiRequests.word;
 
+import belt.core.json.JsonObject;
 import belt.model.NodeSpec;
 import belt.spec.json.SpecCodec;
 import java.util.List;

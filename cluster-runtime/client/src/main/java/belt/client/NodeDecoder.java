@@ -1,5 +1,6 @@
 package belt.client;
 
+import belt.core.json.JsonObject;
 import belt.model.EngineDescription;
 import belt.model.Membership;
 import belt.model.NodeCondition;

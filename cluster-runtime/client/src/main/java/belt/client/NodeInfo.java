@@ -1,5 +1,6 @@
 package belt.client;
 
+import belt.core.json.JsonObject;
 import java.util.List;
 
 /// A node's information about itself (`GET /belt/v1/node`).

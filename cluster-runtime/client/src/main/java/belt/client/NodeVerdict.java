@@ -1,5 +1,6 @@
 package belt.client;
 
+import belt.core.json.JsonObject;
 import java.util.List;
 
 /// Whether a node may run another task of a service.

@@ -2,6 +2,7 @@ package belt.client;
 
 import static belt.client.ApiRequests.word;
 
+import belt.core.json.JsonObject;
 import belt.model.state.AccessPolicy;
 import java.util.List;
 import java.util.Optional;

@@ -1,5 +1,6 @@
 package belt.client;
 
+import belt.core.json.JsonObject;
 import belt.model.OperatorCertificate;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;

@@ -1,6 +1,7 @@
 package belt.client;
 
 import belt.core.BeltException;
+import belt.core.json.JsonObject;
 import belt.model.FileReference;
 import belt.model.FileSpec;
 import belt.model.NetworkSpec;

@@ -3,6 +3,7 @@ package belt.client;
 import belt.client.link.TcpTunnel;
 import belt.core.BeltException;
 import belt.core.Deadline;
+import belt.core.json.JsonObject;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;

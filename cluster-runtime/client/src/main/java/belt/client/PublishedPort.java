@@ -1,5 +1,6 @@
 package belt.client;
 
+import belt.core.json.JsonObject;
 import belt.model.PortConfig;
 import belt.model.Protocol;
 import belt.model.PublishMode;

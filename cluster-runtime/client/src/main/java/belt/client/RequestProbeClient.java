@@ -2,6 +2,7 @@ package belt.client;
 
 import static belt.client.ApiRequests.word;
 
+import belt.core.json.JsonObject;
 import belt.core.probe.Header;
 import belt.core.probe.RequestProbe;
 import belt.core.probe.Sighting;

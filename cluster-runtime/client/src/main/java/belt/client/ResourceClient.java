@@ -7,6 +7,7 @@ import belt.core.BeltException;
 import belt.core.Bytes;
 import belt.core.Secret;
 import belt.core.codec.MalformedException;
+import belt.core.json.JsonObject;
 import belt.model.Meta;
 import belt.model.ResourceType;
 import belt.model.StoredResource;

@@ -9,6 +9,7 @@ import belt.client.usage.ScalingSummary;
 import belt.client.usage.UsageSummary;
 import belt.core.BeltException;
 import belt.core.Secret;
+import belt.core.json.JsonObject;
 import belt.model.ContainerFeatures;
 import belt.model.ServiceSpec;
 import belt.model.TaskBudget;

@@ -1,6 +1,7 @@
 package belt.client;
 
 import belt.client.NetworkFacts.Difference;
+import belt.core.json.JsonObject;
 import java.util.List;
 
 /// How a node forwards connections to a service: what the leader ordered, and whether the node's kernel has it.

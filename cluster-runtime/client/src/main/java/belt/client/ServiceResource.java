@@ -1,5 +1,6 @@
 package belt.client;
 
+import belt.core.json.JsonObject;
 import java.util.Map;
 
 /// A secret, config or network that services can use.

@@ -1,5 +1,6 @@
 package belt.client;
 
+import belt.core.json.JsonObject;
 import belt.model.NetworkAttachment;
 import belt.model.ServiceMode;
 import belt.model.ServiceSpec;

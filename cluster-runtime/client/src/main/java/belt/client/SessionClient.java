@@ -2,6 +2,7 @@ package belt.client;
 
 import belt.core.BeltException;
 import belt.core.Outcome;
+import belt.core.json.JsonObject;
 import belt.model.RelayedQuery;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;

@@ -1,5 +1,6 @@
 package belt.client;
 
+import belt.core.json.JsonObject;
 import belt.model.FileKind;
 import belt.model.FileSpec;
 import belt.spec.json.EchoMarkers;

@@ -1,6 +1,7 @@
 package belt.client;
 
 import belt.core.BeltException;
+import belt.core.json.JsonObject;
 import belt.spec.ApiError;
 import belt.spec.json.EchoMarkers;
 import belt.spec.json.SpecCodec;

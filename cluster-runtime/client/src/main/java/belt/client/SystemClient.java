@@ -3,6 +3,7 @@ package belt.client;
 import static belt.client.ApiRequests.filters;
 
 import belt.core.BeltException;
+import belt.core.json.JsonObject;
 import belt.model.Deployment;
 import belt.model.EngineDescription.Plugin;
 import belt.model.placement.HostFacts;

@@ -1,5 +1,6 @@
 package belt.client;
 
+import belt.core.json.JsonObject;
 import belt.model.ContainerStatus;
 import belt.model.TaskSpec;
 import belt.model.TaskState;

@@ -1,5 +1,6 @@
 package belt.client;
 
+import belt.core.json.JsonObject;
 import belt.model.TaskSpec;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

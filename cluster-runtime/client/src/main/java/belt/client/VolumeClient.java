@@ -4,6 +4,7 @@ import static belt.client.ApiRequests.filters;
 import static belt.client.ApiRequests.word;
 
 import belt.core.BeltException;
+import belt.core.json.JsonObject;
 import belt.model.ClaimChange;
 import belt.model.NodeVolumes;
 import java.util.List;

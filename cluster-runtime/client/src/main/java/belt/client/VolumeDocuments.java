@@ -1,5 +1,6 @@
 package belt.client;
 
+import belt.core.json.JsonObject;
 import belt.model.BindStatus;
 import belt.model.ClaimChange;
 import belt.model.ComposeContainer;

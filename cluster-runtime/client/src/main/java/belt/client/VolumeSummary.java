@@ -1,5 +1,6 @@
 package belt.client;
 
+import belt.core.json.JsonObject;
 import java.util.Map;
 
 /// A volume of a node's engine.

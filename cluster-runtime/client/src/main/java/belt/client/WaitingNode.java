@@ -1,5 +1,7 @@
 package belt.client;
 
+import belt.core.json.JsonObject;
+
 /// A node that joined with a manager's ticket and waits to be accepted.
 ///
 /// @param id the node's id

@@ -10,6 +10,7 @@ import belt.client.tls.OpenSslSession;
 import belt.core.BeltException;
 import belt.core.Deadline;
 import belt.core.OutputEnd;
+import belt.core.json.JsonObject;
 import java.io.BufferedReader;
 import java.io.EOFException;
 import java.io.IOException;

@@ -1,8 +1,8 @@
 package belt.daemon;
 
-import belt.client.JsonObject;
 import belt.core.Bytes;
 import belt.core.RandomId;
+import belt.core.json.JsonObject;
 import belt.daemon.testkit.Await;
 import belt.daemon.testkit.FakeMachine;
 import belt.daemon.testkit.TestCluster;

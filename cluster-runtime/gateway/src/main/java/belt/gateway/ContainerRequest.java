@@ -1,7 +1,7 @@
 package belt.gateway;
 
-import belt.client.JsonObject;
 import belt.core.json.Json;
+import belt.core.json.JsonObject;
 import belt.core.json.JsonReader;
 import belt.gateway.placement.Expression;
 import belt.gateway.placement.Need;

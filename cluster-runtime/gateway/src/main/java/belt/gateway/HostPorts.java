@@ -1,6 +1,6 @@
 package belt.gateway;
 
-import belt.client.JsonObject;
+import belt.core.json.JsonObject;
 import belt.gateway.placement.Port;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -1,6 +1,6 @@
 package belt.gateway;
 
-import belt.client.JsonObject;
+import belt.core.json.JsonObject;
 import belt.http.server.Exchange;
 import belt.spec.ApiError;
 import java.io.IOException;

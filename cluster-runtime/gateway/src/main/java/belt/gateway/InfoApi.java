@@ -1,7 +1,7 @@
 package belt.gateway;
 
-import belt.client.JsonObject;
 import belt.core.ByteSize;
+import belt.core.json.JsonObject;
 import belt.gateway.placement.Candidate;
 import belt.gateway.placement.Filter;
 import belt.gateway.placement.Need;

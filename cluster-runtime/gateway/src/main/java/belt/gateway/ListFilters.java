@@ -1,7 +1,7 @@
 package belt.gateway;
 
-import belt.client.JsonObject;
 import belt.core.json.Json;
+import belt.core.json.JsonObject;
 import belt.http.server.Query;
 import belt.spec.ApiError;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package belt.gateway;
 
-import belt.client.JsonObject;
+import belt.core.json.JsonObject;
 import belt.http.relay.Engine;
 import belt.http.relay.RemoteEngine;
 import belt.http.server.ApiVersion;

@@ -1,6 +1,6 @@
 package belt.gateway;
 
-import belt.client.JsonObject;
+import belt.core.json.JsonObject;
 import belt.gateway.placement.Candidate;
 import belt.gateway.placement.Expression;
 import belt.gateway.placement.Need;

@@ -1,6 +1,6 @@
 package belt.gateway;
 
-import belt.client.JsonObject;
+import belt.core.json.JsonObject;
 import belt.gateway.placement.Resources;
 
 /// What a container's configuration reserves of its node.

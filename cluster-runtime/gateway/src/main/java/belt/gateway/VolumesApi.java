@@ -1,7 +1,7 @@
 package belt.gateway;
 
-import belt.client.JsonObject;
 import belt.core.RandomId;
+import belt.core.json.JsonObject;
 import belt.http.server.Exchange;
 import belt.http.server.Permission;
 import belt.http.server.Router;

@@ -2,9 +2,9 @@ package belt.gateway;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import belt.client.JsonObject;
 import belt.core.Fanout;
 import belt.core.Outcome;
+import belt.core.json.JsonObject;
 import belt.gateway.placement.Filter;
 import belt.gateway.placement.Placement;
 import belt.gateway.placement.Strategy;

@@ -1,9 +1,9 @@
 package belt.cluster;
 
-import belt.client.JsonObject;
 import belt.cluster.cloud.CloudBed;
 import belt.cluster.cloud.ContainerImage;
 import belt.cluster.cloud.Hosting;
+import belt.core.json.JsonObject;
 import belt.core.shell.ShellScript;
 import belt.linux.Command;
 import belt.provider.testkit.CloudGuest;

@@ -1,6 +1,6 @@
 package belt.cluster;
 
-import belt.client.JsonObject;
+import belt.core.json.JsonObject;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
 import java.io.IOException;

@@ -3,9 +3,9 @@ package belt.operations.up;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import belt.client.JsonObject;
 import belt.client.ServiceSummary;
 import belt.core.BeltException;
+import belt.core.json.JsonObject;
 import belt.model.Availability;
 import belt.model.NodeSettings;
 import belt.model.ServiceSpec;

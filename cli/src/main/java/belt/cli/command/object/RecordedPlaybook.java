@@ -1,7 +1,7 @@
 package belt.cli.command.object;
 
-import belt.client.JsonObject;
 import belt.core.json.Json;
+import belt.core.json.JsonObject;
 import belt.model.ServiceSpec;
 import belt.operations.applications.object.ClusterObjects;
 import belt.operations.applications.object.ObjectFile;

@@ -1,12 +1,12 @@
 package belt.cli.command.plan;
 
-import belt.client.JsonObject;
 import belt.core.AtomicFile;
 import belt.core.BeltException;
 import belt.core.FileFailure;
 import belt.core.LimitedInput;
 import belt.core.ShellWords;
 import belt.core.json.Json;
+import belt.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystemException;

@@ -5,7 +5,7 @@ import belt.cli.command.Command;
 import belt.cli.command.Exit;
 import belt.cli.command.Spec;
 import belt.client.ClusterClient;
-import belt.client.JsonObject;
+import belt.core.json.JsonObject;
 import belt.spec.json.EchoMarkers;
 import java.util.ArrayList;
 import java.util.List;

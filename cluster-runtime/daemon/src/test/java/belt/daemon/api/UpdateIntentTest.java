@@ -2,7 +2,7 @@ package belt.daemon.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import belt.client.JsonObject;
+import belt.core.json.JsonObject;
 import belt.daemon.testkit.TestCluster;
 import belt.http.testkit.TlsCaller;
 import belt.pki.Credentials;

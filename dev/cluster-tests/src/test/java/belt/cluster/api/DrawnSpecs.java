@@ -1,6 +1,6 @@
 package belt.cluster.api;
 
-import belt.client.JsonObject;
+import belt.core.json.JsonObject;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;

@@ -1,7 +1,7 @@
 package belt.cluster.api;
 
-import belt.client.JsonObject;
 import belt.cluster.api.SwarmSide.Answer;
+import belt.core.json.JsonObject;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package belt.cluster.api;
 
-import belt.client.JsonObject;
 import belt.core.json.Json;
+import belt.core.json.JsonObject;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URLEncoder;

@@ -1,6 +1,6 @@
 package belt.cluster.data;
 
-import belt.client.JsonObject;
+import belt.core.json.JsonObject;
 import belt.linux.Command;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -1,6 +1,6 @@
 package belt.operations.access.mirror;
 
-import belt.client.JsonObject;
+import belt.core.json.JsonObject;
 import belt.operations.workspace.state.ClusterState;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

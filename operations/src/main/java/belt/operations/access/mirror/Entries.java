@@ -1,10 +1,10 @@
 package belt.operations.access.mirror;
 
-import belt.client.JsonObject;
 import belt.core.BeltException;
 import belt.core.Bytes;
 import belt.core.CoreProblem;
 import belt.core.Sha256;
+import belt.core.json.JsonObject;
 import belt.operations.access.ssh.AdminKeys;
 import belt.operations.workspace.cluster.ClusterImage;
 import belt.operations.workspace.cluster.ClusterSites;

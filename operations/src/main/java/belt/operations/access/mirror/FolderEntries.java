@@ -1,9 +1,9 @@
 package belt.operations.access.mirror;
 
-import belt.client.JsonObject;
 import belt.core.BeltException;
 import belt.core.CoreProblem;
 import belt.core.NaturalOrder;
+import belt.core.json.JsonObject;
 import belt.operations.workspace.cluster.LentKeys;
 import belt.operations.workspace.cluster.SharedSettings;
 import belt.operations.workspace.state.ClusterConfig;

@@ -1,10 +1,10 @@
 package belt.operations.applications.compose;
 
-import belt.client.JsonObject;
 import belt.core.BeltException;
 import belt.core.ClaimLabel;
 import belt.core.Durations;
 import belt.core.Sha256;
+import belt.core.json.JsonObject;
 import belt.model.ServiceSpec;
 import belt.model.TaskRuntime;
 import belt.model.setting.BackupSettings;

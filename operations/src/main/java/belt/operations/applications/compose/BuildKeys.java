@@ -1,7 +1,7 @@
 package belt.operations.applications.compose;
 
-import belt.client.JsonObject;
 import belt.core.BeltException;
+import belt.core.json.JsonObject;
 import belt.core.yaml.YamlNode;
 import belt.core.yaml.YamlProblem;
 import belt.model.Dialect;

@@ -1,8 +1,8 @@
 package belt.operations.applications.compose;
 
-import belt.client.JsonObject;
 import belt.core.BeltException;
 import belt.core.Secret;
+import belt.core.json.JsonObject;
 import belt.model.Dialect;
 import belt.model.image.BuildOptions;
 import belt.operations.applications.image.BuildDefinition;

@@ -1,7 +1,7 @@
 package belt.operations.applications.compose;
 
-import belt.client.JsonObject;
 import belt.core.BeltException;
+import belt.core.json.JsonObject;
 import belt.model.Dialect;
 import belt.model.ServiceName;
 import belt.operations.applications.image.BuildDefinition;

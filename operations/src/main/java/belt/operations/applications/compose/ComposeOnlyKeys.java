@@ -2,8 +2,8 @@ package belt.operations.applications.compose;
 
 import static java.util.Map.entry;
 
-import belt.client.JsonObject;
 import belt.core.BeltException;
+import belt.core.json.JsonObject;
 import belt.model.ContainerSpec;
 import java.util.ArrayList;
 import java.util.List;

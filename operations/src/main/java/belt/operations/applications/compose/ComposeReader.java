@@ -1,10 +1,10 @@
 package belt.operations.applications.compose;
 
-import belt.client.JsonObject;
 import belt.core.BeltException;
 import belt.core.FileFailure;
 import belt.core.LimitedInput;
 import belt.core.TextFile;
+import belt.core.json.JsonObject;
 import belt.core.yaml.YamlNode;
 import belt.core.yaml.YamlProblem;
 import belt.model.Dialect;

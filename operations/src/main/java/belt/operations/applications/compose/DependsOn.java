@@ -1,6 +1,6 @@
 package belt.operations.applications.compose;
 
-import belt.client.JsonObject;
+import belt.core.json.JsonObject;
 import belt.core.yaml.YamlNode;
 import java.util.HashSet;
 import java.util.LinkedHashMap;

@@ -1,6 +1,6 @@
 package belt.operations.applications.compose;
 
-import belt.client.JsonObject;
+import belt.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package belt.operations.applications.compose;
 
-import belt.client.JsonObject;
+import belt.core.json.JsonObject;
 import belt.model.route.Acme;
 import belt.model.route.Route;
 import belt.model.route.RouteLabels;

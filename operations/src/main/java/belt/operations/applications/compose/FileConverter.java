@@ -1,10 +1,10 @@
 package belt.operations.applications.compose;
 
-import belt.client.JsonObject;
 import belt.client.SharedFile;
 import belt.core.BeltException;
 import belt.core.Bytes;
 import belt.core.FileFailure;
+import belt.core.json.JsonObject;
 import belt.core.yaml.YamlProblem;
 import belt.model.Dialect.Rule;
 import belt.model.FileKind;

@@ -1,7 +1,7 @@
 package belt.operations.applications.compose;
 
-import belt.client.JsonObject;
 import belt.core.BeltException;
+import belt.core.json.JsonObject;
 import belt.core.yaml.YamlProblem;
 
 /// A service that names no mode is a job if another one waits for its end, or if it has a schedule.

@@ -1,6 +1,6 @@
 package belt.operations.applications.compose;
 
-import belt.client.JsonObject;
+import belt.core.json.JsonObject;
 import belt.model.Dialect.Rule;
 import belt.model.NetworkSpec;
 import java.util.Set;

@@ -1,6 +1,6 @@
 package belt.operations.applications.compose;
 
-import belt.client.JsonObject;
+import belt.core.json.JsonObject;
 import belt.net.Cidr;
 import java.util.List;
 import java.util.Map;

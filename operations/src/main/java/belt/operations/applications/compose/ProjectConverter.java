@@ -1,7 +1,7 @@
 package belt.operations.applications.compose;
 
-import belt.client.JsonObject;
 import belt.core.BeltException;
+import belt.core.json.JsonObject;
 import belt.model.Dialect.Rule;
 import belt.model.FileKind;
 import belt.model.FileSpec;

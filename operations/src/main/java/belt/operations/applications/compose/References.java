@@ -1,8 +1,8 @@
 package belt.operations.applications.compose;
 
-import belt.client.JsonObject;
 import belt.core.BeltException;
 import belt.core.Nearest;
+import belt.core.json.JsonObject;
 import java.util.Map;
 import java.util.Set;
 

@@ -1,6 +1,6 @@
 package belt.operations.applications.compose;
 
-import belt.client.JsonObject;
+import belt.core.json.JsonObject;
 import belt.model.Privileges;
 import belt.operations.workspace.file.OperatorFile;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package belt.operations.applications.compose;
 
-import belt.client.JsonObject;
+import belt.core.json.JsonObject;
 import belt.core.yaml.YamlNode;
 import belt.model.Dialect;
 import belt.model.ServiceSpec;

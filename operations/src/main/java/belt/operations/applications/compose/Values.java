@@ -1,8 +1,8 @@
 package belt.operations.applications.compose;
 
-import belt.client.JsonObject;
 import belt.core.ByteSize;
 import belt.core.Durations;
+import belt.core.json.JsonObject;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Objects;

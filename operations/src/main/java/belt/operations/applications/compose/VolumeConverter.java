@@ -1,7 +1,7 @@
 package belt.operations.applications.compose;
 
-import belt.client.JsonObject;
 import belt.core.ClaimLabel;
+import belt.core.json.JsonObject;
 import belt.model.ServiceSpec;
 import belt.model.setting.Claims;
 import java.util.List;

@@ -1,8 +1,8 @@
 package belt.operations.applications.object;
 
-import belt.client.JsonObject;
 import belt.client.Preflight;
 import belt.core.BeltException;
+import belt.core.json.JsonObject;
 import belt.operations.applications.object.ClusterObjects.NodeSettings;
 import belt.spec.json.SpecCodec;
 import belt.spec.json.Words;

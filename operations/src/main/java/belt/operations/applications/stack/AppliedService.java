@@ -1,7 +1,7 @@
 package belt.operations.applications.stack;
 
-import belt.client.JsonObject;
 import belt.client.PublishedPort;
+import belt.core.json.JsonObject;
 import belt.model.ServiceSpec;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

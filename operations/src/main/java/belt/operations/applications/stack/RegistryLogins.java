@@ -1,8 +1,8 @@
 package belt.operations.applications.stack;
 
-import belt.client.JsonObject;
 import belt.core.BeltException;
 import belt.core.Secret;
+import belt.core.json.JsonObject;
 import belt.model.image.ClusterImage;
 import belt.model.image.ImageName;
 import belt.operations.workspace.cluster.HelloSource;

@@ -1,8 +1,8 @@
 package belt.operations.diagnosis.bench;
 
-import belt.client.JsonObject;
 import belt.core.BeltException;
 import belt.core.FileFailure;
+import belt.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,13 +2,13 @@ package belt.operations.diagnosis.support;
 
 import belt.client.ClusterClient;
 import belt.client.HistoryEntry;
-import belt.client.JsonObject;
 import belt.client.ServiceSummary;
 import belt.core.BeltException;
 import belt.core.Fanout;
 import belt.core.FileFailure;
 import belt.core.Outcome;
 import belt.core.json.Json;
+import belt.core.json.JsonObject;
 import belt.model.state.GroupDecision;
 import belt.model.state.GroupStatus;
 import belt.model.state.OperationRecord;

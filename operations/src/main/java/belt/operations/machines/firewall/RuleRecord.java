@@ -1,7 +1,7 @@
 package belt.operations.machines.firewall;
 
-import belt.client.JsonObject;
 import belt.core.BeltException;
+import belt.core.json.JsonObject;
 import belt.operations.workspace.state.ClusterState;
 import belt.operations.workspace.state.StateProblem;
 import belt.provider.FirewallRule;

@@ -1,7 +1,7 @@
 package belt.operations.up.clusterfile;
 
-import belt.client.JsonObject;
 import belt.core.Words;
+import belt.core.json.JsonObject;
 import belt.model.Availability;
 import belt.model.NodeSettings;
 import belt.model.NodeSpec;

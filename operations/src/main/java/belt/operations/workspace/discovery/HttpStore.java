@@ -1,6 +1,6 @@
 package belt.operations.workspace.discovery;
 
-import belt.client.JsonObject;
+import belt.core.json.JsonObject;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URLEncoder;

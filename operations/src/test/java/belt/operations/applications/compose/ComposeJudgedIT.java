@@ -3,8 +3,8 @@ package belt.operations.applications.compose;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import belt.client.JsonObject;
 import belt.core.BeltException;
+import belt.core.json.JsonObject;
 import belt.model.Dialect;
 import belt.operations.applications.stack.DockerRecorder;
 import belt.operations.applications.stack.Requests;

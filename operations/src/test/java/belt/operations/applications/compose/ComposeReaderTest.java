@@ -3,9 +3,9 @@ package belt.operations.applications.compose;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import belt.client.JsonObject;
 import belt.core.BeltException;
 import belt.core.json.Json;
+import belt.core.json.JsonObject;
 import belt.model.Dialect;
 import belt.operations.workspace.invocation.Environment;
 import java.io.IOException;

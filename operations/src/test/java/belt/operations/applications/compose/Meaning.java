@@ -1,6 +1,6 @@
 package belt.operations.applications.compose;
 
-import belt.client.JsonObject;
+import belt.core.json.JsonObject;
 import belt.operations.applications.stack.Requests;
 import java.nio.file.Path;
 import java.util.Collection;

@@ -2,7 +2,7 @@ package belt.operations.applications.compose;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import belt.client.JsonObject;
+import belt.core.json.JsonObject;
 import belt.operations.workspace.invocation.Environment;
 import java.io.IOException;
 import java.nio.file.Files;

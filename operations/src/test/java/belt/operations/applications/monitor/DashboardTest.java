@@ -2,7 +2,7 @@ package belt.operations.applications.monitor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import belt.client.JsonObject;
+import belt.core.json.JsonObject;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

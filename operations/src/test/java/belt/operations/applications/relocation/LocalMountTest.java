@@ -2,7 +2,7 @@ package belt.operations.applications.relocation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import belt.client.JsonObject;
+import belt.core.json.JsonObject;
 import belt.spec.json.Fields;
 import belt.spec.json.TaskSpecJson;
 import java.util.List;

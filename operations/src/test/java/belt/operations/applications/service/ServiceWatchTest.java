@@ -2,9 +2,9 @@ package belt.operations.applications.service;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import belt.client.JsonObject;
 import belt.client.ServiceSummary;
 import belt.client.TaskSummary;
+import belt.core.json.JsonObject;
 import belt.model.ServiceSpec;
 import belt.model.TaskStatus;
 import belt.model.health.ServiceCause;

@@ -1,6 +1,6 @@
 package belt.operations.applications.stack;
 
-import belt.client.JsonObject;
+import belt.core.json.JsonObject;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package belt.operations.applications.stack;
 
-import belt.client.JsonObject;
+import belt.core.json.JsonObject;
 import belt.model.FileKind;
 import belt.spec.json.SpecCodec;
 import java.util.List;

@@ -3,12 +3,12 @@ package belt.operations.applications.stack;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import belt.client.JsonObject;
 import belt.client.NetworkSummary;
 import belt.client.ServiceSummary;
 import belt.client.SharedFile;
 import belt.core.BeltException;
 import belt.core.StackLabel;
+import belt.core.json.JsonObject;
 import belt.model.NetworkAttachmentConfig;
 import belt.model.ServiceSpec;
 import belt.operations.applications.compose.ComposeReader;

@@ -3,8 +3,8 @@ package belt.operations.data.volume;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import belt.client.BackupSummary;
-import belt.client.JsonObject;
 import belt.client.ServiceSummary;
+import belt.core.json.JsonObject;
 import belt.model.ServiceMode;
 import belt.model.ServiceSpec;
 import belt.model.VolumeIdentity;

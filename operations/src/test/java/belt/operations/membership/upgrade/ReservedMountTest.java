@@ -3,9 +3,9 @@ package belt.operations.membership.upgrade;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import belt.client.JsonObject;
 import belt.client.SharedFile;
 import belt.core.BeltException;
+import belt.core.json.JsonObject;
 import belt.model.FileReference;
 import belt.model.ServiceSpec;
 import belt.model.route.ProxyLabels;

@@ -1,7 +1,5 @@
-package belt.client;
+package belt.core.json;
 
-import belt.core.json.Json;
-import belt.core.json.JsonReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -81,7 +79,7 @@ public final class JsonObject {
     }
 
     /// Text after the value is ignored, as docker does with its own files.
-    static @Nullable Object parseAny(byte[] text) throws IOException {
+    public static @Nullable Object parseAny(byte[] text) throws IOException {
         try {
             return JsonReader.of(text).value();
         } catch (JsonReader.Malformed e) {
