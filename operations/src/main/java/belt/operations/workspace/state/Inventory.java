@@ -6,7 +6,6 @@ import belt.core.NameRanges;
 import belt.core.NaturalOrder;
 import belt.core.Nearest;
 import belt.core.ShellWords;
-import belt.core.json.Json;
 import belt.core.json.JsonReader;
 import belt.provider.Machine;
 import java.nio.ByteBuffer;
@@ -28,7 +27,6 @@ import org.jspecify.annotations.Nullable;
 /// written as a whole, atomically, under the cluster's lock.
 public final class Inventory {
     private final Path file;
-    private final StateFormat format;
     private final Access access;
 
     /// The last result of {@link #read}, which is reused while the file has the same content.
@@ -37,12 +35,7 @@ public final class Inventory {
     private record Parsed(ByteBuffer content, Reading reading) {}
 
     Inventory(Path file, Access access) {
-        this(file, StateFormat.FIRST, access);
-    }
-
-    Inventory(Path file, StateFormat format, Access access) {
         this.file = file;
-        this.format = format;
         this.access = access;
     }
 
@@ -108,7 +101,6 @@ public final class Inventory {
         var machines = new ArrayList<Machine>();
         var broken = new ArrayList<Journal.Broken>();
         var reader = new JsonReader(bytes, 0, bytes.length);
-        boolean older = false;
         int number = 0;
         int start = 0;
         while (start < bytes.length) {
@@ -117,20 +109,12 @@ public final class Inventory {
             if (end > start) {
                 reader.moveTo(start, end);
                 try {
-                    older |= machine(reader, new Span(bytes, start, end), machines);
+                    machines.add(machine(reader));
                 } catch (JsonReader.Malformed | IllegalArgumentException | DateTimeException e) {
                     broken.add(new Journal.Broken(number, String.valueOf(e.getMessage())));
                 }
             }
             start = end + 1;
-        }
-        if (older && broken.isEmpty() && access.writes()) {
-            StateFiles.write(
-                    access,
-                    file.resolveSibling(file.getFileName() + ".old-format"),
-                    bytes,
-                    StateFiles.PLAIN_FILE);
-            save(machines);
         }
         return new Reading(machines, broken);
     }
@@ -154,13 +138,8 @@ public final class Inventory {
     /// The machine that a line of the inventory describes; empty if the line is damaged.
     public Optional<Machine> findInLine(String line) {
         byte[] bytes = line.getBytes(StandardCharsets.UTF_8);
-        var found = new ArrayList<Machine>();
         try {
-            machine(
-                    new JsonReader(bytes, 0, bytes.length),
-                    new Span(bytes, 0, bytes.length),
-                    found);
-            return Optional.of(found.getFirst());
+            return Optional.of(machine(new JsonReader(bytes, 0, bytes.length)));
         } catch (JsonReader.Malformed | IllegalArgumentException | DateTimeException _) {
             return Optional.empty();
         }
@@ -174,25 +153,10 @@ public final class Inventory {
         return end;
     }
 
-    /// A part of the file's bytes.
-    @SuppressWarnings("ArrayRecordComponent") // handed on, never compared
-    private record Span(byte[] bytes, int from, int to) {}
-
-    /// Reads one line and returns whether it was of an older format.
-    private boolean machine(JsonReader reader, Span span, List<Machine> machines) {
+    private Machine machine(JsonReader reader) {
         var line = new MachineLine();
-        long written = line.read(reader, file, format);
-        if (written == format.current()) {
-            machines.add(line.machine());
-            return false;
-        }
-        var whole = new JsonReader(span.bytes(), span.from(), span.to());
-        String migrated = Json.compact(format.migrate(whole.object(), written));
-        byte[] again = migrated.getBytes(StandardCharsets.UTF_8);
-        line = new MachineLine();
-        line.read(new JsonReader(again, 0, again.length), file, format);
-        machines.add(line.machine());
-        return true;
+        line.read(reader, file);
+        return line.machine();
     }
 
     /// The present record of a machine, which may have another address than before; itself if there is none.
@@ -246,13 +210,11 @@ public final class Inventory {
         var reader = new JsonReader(bytes, 0, bytes.length);
         for (int start = 0, end; start < bytes.length; start = end + 1) {
             end = endOfLine(bytes, start);
-            String name = LineName.in(bytes, start, end, format.current());
+            String name = LineName.in(bytes, start, end, StateFormat.CURRENT);
             if (name != null && names.contains(name) && !found.containsKey(name)) {
                 reader.moveTo(start, end);
                 try {
-                    var line = new MachineLine();
-                    line.read(reader, file, format);
-                    found.put(name, line.machine());
+                    found.put(name, machine(reader));
                 } catch (JsonReader.Malformed | IllegalArgumentException | DateTimeException _) {
                     // reading all of them says which line it is
                 }
@@ -274,7 +236,7 @@ public final class Inventory {
         var text = new StringBuilder(machines.size() * 400);
         machines.stream()
                 .sorted((a, b) -> NaturalOrder.INSTANCE.compare(a.name(), b.name()))
-                .forEach(machine -> text.append(MachineLine.write(machine, format)).append('\n'));
+                .forEach(machine -> text.append(MachineLine.write(machine)).append('\n'));
         StateFiles.write(access, file, text.toString(), StateFiles.PLAIN_FILE);
     }
 

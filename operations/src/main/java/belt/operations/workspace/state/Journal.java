@@ -33,9 +33,6 @@ import java.util.Set;
 /// Once no operation is open, its lines are moved behind those of `journal-history.jsonl`: without a journal nothing is
 /// open, and no lines have to be read to know that. A crash in between leaves the same lines in both files.
 public final class Journal {
-    /// The version of the lines.
-    static final int FORMAT = 1;
-
     /// The event that opens an operation.
     public static final String BEGIN = "begin";
 
@@ -91,7 +88,7 @@ public final class Journal {
         var text = new StringBuilder();
         for (Entry entry : entries) {
             var line = new LinkedHashMap<String, Object>();
-            line.put("format", FORMAT);
+            line.put("format", StateFormat.CURRENT);
             line.put("at", entry.at().toString());
             line.put("operation", entry.operation());
             line.put("event", entry.event());
@@ -279,7 +276,7 @@ public final class Journal {
             throw new IllegalArgumentException("the line is not a JSON object");
         }
         if (map.get("format") instanceof Long format) {
-            new StateFormat(FORMAT, Map.of()).check(format, file);
+            StateFormat.check(format, file);
         }
         var details = new LinkedHashMap<String, String>();
         if (map.get("details") instanceof Map<?, ?> all) {

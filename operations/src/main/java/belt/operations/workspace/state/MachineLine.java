@@ -42,18 +42,11 @@ final class MachineLine {
     private String publicAddress = "";
     private @Nullable BigDecimal pricePerHour;
 
-    /// Reads a line.
-    ///
-    /// @return the format it was written in
-    long read(JsonReader json, Path file, StateFormat format) {
-        long written = format.current();
+    void read(JsonReader json, Path file) {
         json.beginObject();
         for (String member = json.nextName(); member != null; member = json.nextName()) {
             switch (member) {
-                case "format" -> {
-                    written = json.integer();
-                    format.check(written, file);
-                }
+                case "format" -> StateFormat.check(json.integer(), file);
                 case "name" -> name = json.string();
                 case "id" -> id = json.string();
                 case "provider" -> provider = json.string();
@@ -65,7 +58,6 @@ final class MachineLine {
             }
         }
         json.end();
-        return written;
     }
 
     private void readMore(JsonReader json, String member) {
@@ -133,9 +125,9 @@ final class MachineLine {
                 .build();
     }
 
-    static String write(Machine machine, StateFormat format) {
+    static String write(Machine machine) {
         var line = new LinkedHashMap<String, @Nullable Object>();
-        line.put("format", format.current());
+        line.put("format", StateFormat.CURRENT);
         line.put("name", machine.name());
         line.put("id", machine.id());
         line.put("provider", machine.provider());

@@ -12,8 +12,7 @@ import java.util.stream.Collectors;
 
 /// The id of the node that each machine became, as lines of the form `MACHINE-ID NAME NODE-ID`. The last line of a machine counts.
 ///
-/// The lines are in `became-nodes` because older versions preserve and mirror unknown lines of that file, whereas they drop unknown members of
-/// `machines.jsonl`. They are appended, so commands that do not hold the cluster's lock can record them.
+/// The lines are appended, so commands that do not hold the cluster's lock can record them.
 public final class NodeIds {
     static final String FILE = "became-nodes";
 

@@ -111,26 +111,6 @@ class InventoryTest {
     }
 
     @Test
-    void bringsAnOlderFormatUpAndKeepsACopy() throws IOException {
-        String text = "{\"format\":1,\"host\":\"a\"}\n{\"format\":1,\"host\":\"b\"}\n";
-        Files.writeString(file(), text);
-        var second =
-                new StateFormat(
-                        2,
-                        Map.of(
-                                1,
-                                record -> {
-                                    record.put("name", record.remove("host"));
-                                    return record;
-                                }));
-        assertThat(new Inventory(file(), second, Access.READ_WRITE).machines())
-                .extracting(Machine::name)
-                .containsExactly("a", "b");
-        assertThat(folder.resolve("machines.jsonl.old-format")).hasContent(text);
-        assertThat(Files.readString(file())).startsWith("{\"format\":2,");
-    }
-
-    @Test
     void namesTheLineThatIsDamaged() throws IOException {
         Files.writeString(file(), "{\"format\":1,\"name\":\"a\"}\n{\"format\":1,\"na");
         assertThatThrownBy(() -> new Inventory(file(), Access.READ_WRITE).machines())
