@@ -140,9 +140,9 @@ public final class Creation implements StageLog {
         return record.unanswered();
     }
 
-    /// Whether an older belt made calls for it without host keys. They may have to be repeated, the same to the byte.
-    public synchronized boolean hasKeylessCalls() {
-        return record.hasKeylessCalls();
+    /// Whether a batch was requested without a host key in its user data.
+    public synchronized boolean isKeyless(String batch) {
+        return record.wasRequested(batch) && record.hostKey(batch).isEmpty();
     }
 
     /// The machine, with the host key from its user data where its provider does not report one.

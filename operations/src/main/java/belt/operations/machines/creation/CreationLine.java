@@ -39,7 +39,7 @@ final class CreationLine {
     static final String FAILED = "failed";
 
     /// An existing machine failed to reach a stage: subject its name, `id`, `at`, `reason`, `code`, `retryable`.
-    /// Differs from {@link #FAILED}, for which an older belt would make the machine again.
+    /// Differs from {@link #FAILED}, after which the machine is made again.
     static final String STUCK = "stuck";
 
     /// A failed machine is kept for inspection: subject its name, `id`, `until`.

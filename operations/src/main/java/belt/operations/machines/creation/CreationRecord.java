@@ -32,7 +32,6 @@ final class CreationRecord {
     private int together = 1;
     private boolean made;
     private boolean ended;
-    private boolean keylessCalls;
 
     Map<String, String> beginning() {
         return beginning;
@@ -77,11 +76,6 @@ final class CreationRecord {
     /// The SSH host key that a batch's machines were given; empty if none was.
     String hostKey(String batch) {
         return hostKeys.getOrDefault(batch, "");
-    }
-
-    /// Whether an older belt made calls without host keys.
-    boolean hasKeylessCalls() {
-        return keylessCalls;
     }
 
     boolean wasRequested(String batch) {
@@ -207,7 +201,6 @@ final class CreationRecord {
         requested.add(batch.id());
         tokens.add(token);
         hostKeys.put(batch.id(), BatchLine.text(details, BatchLine.HOST_KEY));
-        keylessCalls |= !details.containsKey(BatchLine.HOST_KEY);
         var call = new Batch(batch.id(), token, names, batch.spec(), batch.price());
         open.put(token, new Request(call, at));
         asked = later(asked, at);

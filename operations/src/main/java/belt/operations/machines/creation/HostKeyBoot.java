@@ -7,6 +7,7 @@ import belt.provider.Batch;
 import belt.provision.ssh.key.SshKeyPair;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
@@ -18,7 +19,8 @@ import javax.crypto.spec.SecretKeySpec;
 /// @param before completes the rest of their user data
 /// @param secret the cluster's private SSH key
 /// @param mostBytes the limit of the user data
-public record HostKeyBoot(FirstBoot before, Secret secret, int mostBytes) implements FirstBoot {
+/// @param keyless whether a batch was already requested without a key. Its calls stay that way, because providers compare repeated calls
+public record HostKeyBoot(FirstBoot before, Secret secret, int mostBytes, Predicate<String> keyless) implements FirstBoot {
     private static final String PURPOSE = "belt ssh host key ";
 
     /// User data that sets host keys of its own is left as it is.
@@ -29,7 +31,7 @@ public record HostKeyBoot(FirstBoot before, Secret secret, int mostBytes) implem
         Batch told = before.complete(call);
         String text = told.spec().userData();
         boolean room = text.isEmpty() || UserDataParts.isReadByCloudInit(text);
-        if (!room || OWN_KEYS.matcher(text).find()) {
+        if (!room || keyless.test(call.id()) || OWN_KEYS.matcher(text).find()) {
             return told;
         }
         String config = config(call);

@@ -309,8 +309,8 @@ public final class CreationOperations {
                 .flatMap(creation -> creation.items().stream())
                 .filter(item -> !item.stage().isAtLeast(Stage.TUNED))
                 .forEach(item -> untouched.add(item.name()));
-        if (!ClusterSites.of(cluster)
-                .flat()) { // the folders of older versions may lack certificates
+        // The directory of a flat cluster may lack the certificates of working nodes.
+        if (!ClusterSites.of(cluster).flat()) {
             Nodes.all(cluster).stream()
                     .map(Machine::name)
                     .filter(name -> !Files.exists(cluster.serverCertificate(name)))
@@ -372,11 +372,11 @@ public final class CreationOperations {
     /// The first-boot user data of machines; includes their SSH host key where the provider's machines take one.
     private FirstBoot firstBoot(Creation creation, ProviderType type) {
         FirstBoot told = boots.apply(creation);
-        if (!type.can(Capability.HOST_KEYS) || creation.hasKeylessCalls()) {
+        if (!type.can(Capability.HOST_KEYS)) {
             return told;
         }
         Secret secret = keys.sshPrivateKey();
-        return new HostKeyBoot(told, secret, type.mostUserDataBytes());
+        return new HostKeyBoot(told, secret, type.mostUserDataBytes(), creation::isKeyless);
     }
 
     /// Removes everything that a creation made.

@@ -55,11 +55,6 @@ public final class Finishes {
     }
 
     private static boolean isBare(Map<String, String> beginning) {
-        return switch (beginning.getOrDefault(Finish.KEY, "")) {
-            case BareFinish.WORD -> true;
-            case ProvisionFinish.WORD -> false;
-            // older versions wrote no finish
-            default -> !beginning.getOrDefault("command", "").equals("create");
-        };
+        return BareFinish.WORD.equals(beginning.get(Finish.KEY));
     }
 }

@@ -8,6 +8,7 @@ import belt.core.Secret;
 import belt.operations.Progress;
 import belt.operations.workspace.state.ClusterState;
 import belt.operations.workspace.state.Workspace;
+import belt.provider.Batch;
 import belt.provider.CreateRequest;
 import belt.provider.Credentials;
 import belt.provider.Machine;
@@ -275,7 +276,7 @@ class CreationRunTest {
 
     @Test
     void theHostKeyOfACallIsKnownToWhoGoesOn() throws Exception {
-        var boot = new HostKeyBoot(FirstBoot.asWritten(), Secret.of("s"), 16_384);
+        var boot = new HostKeyBoot(FirstBoot.asWritten(), Secret.of("s"), 16_384, _ -> false);
         List<Outcome<Machine>> made = new CreationRun(creationContext(), creation(2), boot).run();
         List<Outcome<Machine>> again = new CreationRun(creationContext(), reread()).run();
         assertThat(again).isEqualTo(made);
@@ -285,12 +286,23 @@ class CreationRunTest {
                                 .singleElement()
                                 .asString()
                                 .startsWith("ssh-ed25519 "));
-        assertThat(reread().hasKeylessCalls()).isFalse();
+    }
+
+    @Test
+    void aCallWhoseLineNamesNoHostKeyIsRepeatedWithoutOne() throws Exception {
+        var boot = new HostKeyBoot(FirstBoot.asWritten(), Secret.of("s"), 16_384, _ -> false);
+        Outcome<Machine> made =
+                new CreationRun(creationContext(), creation(2), boot).run().getFirst();
+        Batch call = reread().batch(((Outcome.Done<Machine>) made).value().batch());
+        var resumed =
+                new HostKeyBoot(
+                        FirstBoot.asWritten(), Secret.of("s"), 16_384, id -> reread().isKeyless(id));
+        assertThat(resumed.complete(call)).isEqualTo(boot.complete(call)).isNotEqualTo(call);
 
         Path journal = cluster.journal(clock).file();
-        String older = Files.readString(journal).replaceAll(",\"hostKey\":\"[^\"]*\"", "");
-        Files.writeString(journal, older);
-        assertThat(reread().hasKeylessCalls()).isTrue();
+        Files.writeString(
+                journal, Files.readString(journal).replaceAll(",\"hostKey\":\"[^\"]*\"", ""));
+        assertThat(resumed.complete(call)).isEqualTo(call);
     }
 
     @Test
