@@ -91,7 +91,7 @@ public final class KernelTuning {
     public static Map<String, String> original(HostFacts facts) {
         var values = new HashMap<>(recorded(facts));
         if (facts.engine().installed()) {
-            values.remove("net.ipv4.ip_forward"); // older builds set it
+            values.remove("net.ipv4.ip_forward"); // the record may name it
         }
         return values;
     }

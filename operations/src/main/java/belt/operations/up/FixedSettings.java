@@ -141,7 +141,7 @@ public record FixedSettings(
         });
     }
 
-    /// @param recorded the keys of the last run; empty if that was an older version's
+    /// @param recorded the keys of the last run; empty if it recorded none
     static Optional<Difference> find(Member member, Optional<Map<String, String>> recorded) {
         ClusterFile.Machines group = member.group();
         Machine machine = member.machine();

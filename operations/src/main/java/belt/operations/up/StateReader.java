@@ -168,7 +168,7 @@ public record StateReader(
         }
     }
 
-    /// Older versions recorded no node ids. An id that was found by name is recorded once the machine confirms it.
+    /// A machine without a recorded node id is matched by name. The id is recorded once the machine confirms it.
     private void recordMissingIds(MachineNodes mapping, List<Apis.Reached> answering)
             throws InterruptedException {
         Map<String, String> known =

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/// New clusters on EC2 and DigitalOcean default to Debian 13, while those from earlier releases keep Ubuntu 24.04.
+/// New clusters on EC2 and DigitalOcean default to Debian 13, while those whose machines do not record that default keep Ubuntu 24.04.
 public final class DefaultImage {
     /// The default of a machine's cluster, whichever image the machine has itself.
     private static final String LABEL = "belt.default-image";

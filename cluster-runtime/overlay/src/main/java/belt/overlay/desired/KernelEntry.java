@@ -22,7 +22,7 @@ public record KernelEntry(String place, Kind kind, String key) {
         VIRTUAL_ADDRESS,
         /// The route to the ingress network, by its range, in the table of {@link MeshRouting}.
         ROUTE,
-        /// The same route in the main table, where older builds put it; never wanted.
+        /// The same route in the main table, which opens the tasks to the node's neighbours. It is removed if found.
         MAIN_ROUTE,
         /// A chain of nftables, by family and name. The value's first line is its hook, or empty; the others are rules.
         CHAIN,

@@ -24,8 +24,8 @@ public final class Marks {
     /// Opened by a task with its ingress address as source, under a beltd that routed the whole range.
     static final String FROM_INGRESS = "0x3000";
 
-    /// Matches connections that such a beltd redirected; it used the whole mark.
-    static final String OF_OLDER_BUILD = "ct mark & 0xfffffffe == 0x62656c00";
+    /// Matches open connections to tasks that carry belt's signature in the whole mark, instead of these bits.
+    static final String WHOLE_MARK = "ct mark & 0xfffffffe == 0x62656c00";
 
     private Marks() {}
 

@@ -64,18 +64,18 @@ public record MeshRules(NetworkTable table, Host host, NetworkDelivery ingress) 
         }
     }
 
-    /// Marks packets for {@link MeshRouting}, also those of connections that an older build let in or out.
+    /// Marks packets for {@link MeshRouting}, and converts a {@link Marks#WHOLE_MARK}.
     private void marks(String family, Map<KernelEntry, String> entries) {
         String inRange = family + " saddr { " + ranges(family) + " } ";
         String mark = " " + Marks.MARK_PACKET;
-        String older =
-                Marks.OF_OLDER_BUILD + " ct reply " + inRange + "ct mark set " + Marks.TO_INGRESS;
+        String convert =
+                Marks.WHOLE_MARK + " ct reply " + inRange + "ct mark set " + Marks.TO_INGRESS;
         chain(
                 entries,
                 family,
                 "marks",
                 "type filter hook prerouting priority -90;",
-                older,
+                convert,
                 "iifname %s ct direction original %s%s"
                         .formatted(NODE_LINK, inRange, Marks.set(Marks.FROM_INGRESS)),
                 "ct mark & " + Marks.TO_INGRESS + " != 0" + mark);
@@ -85,7 +85,7 @@ public record MeshRules(NetworkTable table, Host host, NetworkDelivery ingress) 
                 family,
                 "own_marks",
                 "type route hook output priority -140;",
-                older,
+                convert,
                 Marks.leads(Marks.TO_INGRESS) + " ct direction original" + mark,
                 Marks.leads(Marks.FROM_INGRESS) + " ct direction reply" + mark);
     }

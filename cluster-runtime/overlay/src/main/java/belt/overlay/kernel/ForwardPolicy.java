@@ -71,7 +71,7 @@ record ForwardPolicy(Host host, Path root) {
         }
     }
 
-    /// Sets the policy where an older build turned forwarding on before the engine started, which then set none.
+    /// Sets the policy if provisioning has recorded that it turned forwarding on: an engine that finds it on sets none.
     void catchUp(String family) throws InterruptedException {
         if (lines(root.resolve(BEFORE)).contains(key("ip") + "=0")) {
             close(family);

@@ -16,7 +16,8 @@ import java.util.TreeMap;
 
 /// The pair of links between the node and its ingress network, and the settings that let the node forward there.
 record MeshLink(Host host, NetworkDelivery ingress) {
-    private static final List<String> OF_OLDER_BUILD =
+    /// The rule that {@link #consent} replaces.
+    private static final List<String> WHOLE_MARK_RULE =
             List.of("FORWARD -m connmark --mark 0x62656c00/0xffffff00 -j ACCEPT".split(" "));
 
     void open() throws InterruptedException {
@@ -102,7 +103,7 @@ record MeshLink(Host host, NetworkDelivery ingress) {
     int consent() throws InterruptedException {
         int missing = forward().keep();
         if (missing > 0) {
-            forward(List.of(OF_OLDER_BUILD)).remove();
+            forward(List.of(WHOLE_MARK_RULE)).remove();
         }
         int wrong = missing;
         for (String family : DesiredState.families(ingress)) {

@@ -129,7 +129,8 @@ final class Entries {
     /// The part that an entry travels in. The journal only grows, so each of its pieces is a part that is written until it is full.
     static String partOf(String key) {
         String kind = classOf(key).orElseThrow();
-        // Older versions drop unknown entries from the parts that they rewrite.
+        // A release drops the entries that it does not know from each part that it rewrites, so
+        // added files get their own.
         if (key.startsWith(FORMER_DATA + "/")) {
             return kind + "-" + digest(FORMER_DATA);
         }

@@ -70,7 +70,7 @@ public final class MonitorCertificate {
                                         && each.role().equals(role.toString()));
     }
 
-    /// The folder's certificate, if an older version issued it without telling the cluster.
+    /// The folder's certificate, if the cluster has no record of it.
     Optional<OperatorSummary> findUnlisted(List<OperatorSummary> listed) {
         return registry.read(CERTIFICATE)
                 .map(stored ->

@@ -29,7 +29,7 @@ public final class BackupFile {
     private static final String FIRST = "belt-backup ";
     private static final int MAX_HEAD = 4096;
 
-    /// The field with the length of the operators' folder. That follows the state's gzip stream, where release 0.1 does not look.
+    /// The field with the length of the operators' folder. That follows the state's gzip stream.
     private static final String FOLDER = "folder";
 
     /// What can be read without the passphrase.
@@ -184,7 +184,7 @@ public final class BackupFile {
     ///
     /// @param passphrase the right one
     /// @throws BeltException.InvalidInput if the file is damaged
-    byte[] state(Secret passphrase) {
+    public byte[] state(Secret passphrase) {
         try (var in =
                 new GZIPInputStream(
                         new ByteArrayInputStream(key(passphrase).decrypt(encrypted, head)))) {
@@ -196,11 +196,11 @@ public final class BackupFile {
         }
     }
 
-    /// The operators' folder; empty in a backup of release 0.1.
+    /// The operators' folder; empty if the backup has only the state.
     ///
     /// @param passphrase the right one
     /// @throws BeltException.InvalidInput if the file is damaged
-    Optional<Bytes> folder(Secret passphrase) {
+    public Optional<Bytes> folder(Secret passphrase) {
         try {
             byte[] all = key(passphrase).decrypt(encrypted, head);
             String length = fields.getOrDefault(FOLDER, "");

@@ -97,6 +97,6 @@ public final class BackupPassphrase {
                                 StateProblem.NO_MIRROR,
                                 "the backup of "
                                         + backup.summary().made()
-                                        + " does not contain the cluster directory because it was created by belt 0.1"));
+                                        + " does not contain the cluster directory"));
     }
 }

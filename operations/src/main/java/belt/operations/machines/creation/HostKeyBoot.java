@@ -20,7 +20,8 @@ import javax.crypto.spec.SecretKeySpec;
 /// @param secret the cluster's private SSH key
 /// @param mostBytes the limit of the user data
 /// @param keyless whether a batch was already requested without a key. Its calls stay that way, because providers compare repeated calls
-public record HostKeyBoot(FirstBoot before, Secret secret, int mostBytes, Predicate<String> keyless) implements FirstBoot {
+public record HostKeyBoot(FirstBoot before, Secret secret, int mostBytes, Predicate<String> keyless)
+        implements FirstBoot {
     private static final String PURPOSE = "belt ssh host key ";
 
     /// User data that sets host keys of its own is left as it is.

@@ -60,7 +60,7 @@ public final class KeptRules {
         return rules(record.entries(provider).stream().filter(each -> each.purpose() == purpose));
     }
 
-    /// The services of the cluster file whose ports were last opened; empty if an older version opened them.
+    /// The services of the cluster file whose ports were last opened; empty if they are not on record.
     public Set<String> fileServices() {
         return record.fileServices();
     }

@@ -16,7 +16,7 @@ public record OperatorRange(String operator, String provider, Kind kind, String 
     /// Whoever uses a folder that has the cluster's keys. Operator names cannot begin with `@`.
     public static final String OWNER = "@owner";
 
-    /// Ranges that are open but not recorded, such as those of an older version.
+    /// Ranges that are open at the provider but not recorded for an operator.
     public static final String UNASSIGNED = "@unassigned";
 
     public enum Kind {

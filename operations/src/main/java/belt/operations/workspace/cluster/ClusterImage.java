@@ -6,7 +6,7 @@ import java.util.Map;
 
 /// Keeps a cluster's {@link DefaultImage} the same, also while it has no machines at a provider.
 public final class ClusterImage {
-    /// The file that clusters from releases with Ubuntu as their default do not have.
+    /// The file whose presence says that a cluster's default is Debian.
     public static final String MARK = "default-image";
 
     private ClusterImage() {}

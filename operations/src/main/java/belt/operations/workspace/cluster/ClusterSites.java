@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 
 /// The sites of a cluster's machines, from its folder alone.
 ///
-/// A cluster whose first machine was made by belt 0.1 is flat: its nodes know each other by the operator's addresses, so
+/// A cluster with machines but without the {@link #MARK} is flat: its nodes know each other by the operator's addresses, so
 /// the sites and private addresses that providers report do not count, not for later machines either. What the operator
 /// says of an own server always counts.
 public final class ClusterSites {
@@ -67,7 +67,6 @@ public final class ClusterSites {
         return all;
     }
 
-    /// Whether belt 0.1 made its first machine.
     public boolean flat() {
         return flat;
     }

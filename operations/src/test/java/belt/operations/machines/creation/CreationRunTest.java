@@ -296,7 +296,10 @@ class CreationRunTest {
         Batch call = reread().batch(((Outcome.Done<Machine>) made).value().batch());
         var resumed =
                 new HostKeyBoot(
-                        FirstBoot.asWritten(), Secret.of("s"), 16_384, id -> reread().isKeyless(id));
+                        FirstBoot.asWritten(),
+                        Secret.of("s"),
+                        16_384,
+                        id -> reread().isKeyless(id));
         assertThat(resumed.complete(call)).isEqualTo(boot.complete(call)).isNotEqualTo(call);
 
         Path journal = cluster.journal(clock).file();

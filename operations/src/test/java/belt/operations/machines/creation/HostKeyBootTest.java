@@ -13,7 +13,8 @@ class HostKeyBootTest {
     private static final MachineSpec SPEC = MachineSpec.of("1gb", "ssh-ed25519 A");
 
     private final HostKeyBoot boot =
-            new HostKeyBoot(FirstBoot.asWritten(), Secret.of("the cluster's key"), ROOM, _ -> false);
+            new HostKeyBoot(
+                    FirstBoot.asWritten(), Secret.of("the cluster's key"), ROOM, _ -> false);
 
     private static Batch call(String userData) {
         return Batch.of(List.of("web1", "web2"), SPEC.withUserData(userData), null);

@@ -214,7 +214,7 @@ final class Instances {
                 .build();
     }
 
-    /// Instances that an older belt created lack the tag for the metadata service.
+    /// Supplies the label for the metadata service if the instance lacks that tag.
     private Map<String, String> labels(Instance instance, Map<String, String> tags) {
         var labels = new HashMap<>(Tags.labels(tags));
         var service = instance.metadataOptions();

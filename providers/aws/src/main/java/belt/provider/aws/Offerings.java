@@ -39,8 +39,7 @@ record Offerings(String type, Set<String> zones) {
                 if (e.code() != AwsProblem.NOT_ALLOWED) {
                     throw e;
                 }
-                // Policies written for belt 0.1.0 lack this action. The launch then tries the zones
-                // in turn.
+                // This action is optional: without it, the launch tries the zones in turn.
                 return new Offerings(type, Set.of());
             }
             page.instanceTypeOfferings().stream()

@@ -11,7 +11,7 @@ import software.amazon.awssdk.services.ec2.model.SecurityGroup;
 /// A cluster's security groups in one VPC: one for all its instances, and one more for managers.
 ///
 /// @param all the common group
-/// @param managers the managers' group; null if an older belt made the cluster
+/// @param managers the managers' group; null if they share the common one
 record SecurityGroupRules(SecurityGroup all, @Nullable SecurityGroup managers) {
     /// The groups' ids.
     Ids ids() {

@@ -21,7 +21,7 @@ record Names(String cluster) {
     /// The first address of the private network that a server was ordered in.
     static final String NETWORK = "belt/network";
 
-    /// Marks servers whose creation counts as failed without a start and a private address. Earlier versions accepted such servers.
+    /// Marks servers whose creation counts as failed without a start and a private address. Unmarked ones may be in use that way.
     static final String CHECKED = "belt/checked";
 
     private static final int MAX_LENGTH = 63;

@@ -125,7 +125,7 @@ final class Outbound {
         return isWanted() && !Files.exists(disk.offlineMarker());
     }
 
-    /// For machines that were created offline or by an earlier release, whose base lacks the program.
+    /// For machines whose base lacks the program, such as those that were created offline.
     private PrivatePackages slirp() {
         return new PrivatePackages(
                 new HostSystem(host.root()), List.of(BasePackages.UPLINK), false);

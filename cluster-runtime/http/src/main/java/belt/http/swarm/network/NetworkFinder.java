@@ -21,7 +21,7 @@ public final class NetworkFinder {
     /// Label of a stand-in: the id of the cluster network.
     static final String LABEL = "belt.network";
 
-    /// Label of the ingress network's stand-in, unless an older beltd made it.
+    /// Label of the ingress network's stand-in. One without it is recognized by its name.
     private static final String INGRESS = "belt.network.ingress";
 
     static final Set<String> ON_EVERY_NODE = Set.of("bridge", "host", "none");
