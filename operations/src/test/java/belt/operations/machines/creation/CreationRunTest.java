@@ -29,6 +29,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -293,7 +294,9 @@ class CreationRunTest {
         var boot = new HostKeyBoot(FirstBoot.asWritten(), Secret.of("s"), 16_384, _ -> false);
         Outcome<Machine> made =
                 new CreationRun(creationContext(), creation(2), boot).run().getFirst();
-        Batch call = reread().batch(((Outcome.Done<Machine>) made).value().batch());
+        Batch call =
+                Objects.requireNonNull(
+                        reread().batch(((Outcome.Done<Machine>) made).value().batch()));
         var resumed =
                 new HostKeyBoot(
                         FirstBoot.asWritten(),
