@@ -90,7 +90,7 @@ class OtherClientsIT {
 
     private void dockerPyKeepsLabels() throws Exception {
         cluster.belt("node update --label-add belt.builder=true --label-add old=1 node4");
-        cluster.api().cluster().setLabel("belt.groups.rules", "{}");
+        cluster.api().cluster().setLabel("belt.note", "kept");
         run(
                 """
                 /usr/bin/python3 - <<'END'
@@ -103,8 +103,7 @@ class OtherClientsIT {
                 client.services.get("shop_db").update(labels={"com.docker.stack.namespace": "shop", "belt.claims": "more"})
                 END
                 """);
-        assertThat(cluster.api().cluster().inspect().labels())
-                .containsKeys("team", "belt.groups.rules");
+        assertThat(cluster.api().cluster().inspect().labels()).containsKeys("team", "belt.note");
         assertThat(cluster.labels("node4")).containsOnlyKeys("team", "belt.builder");
         assertThat(labels("shop_web")).containsKeys("belt.route.1.host", "belt.autoscale.max");
         assertThat(cluster.api().services().require("shop_web").spec().replicas()).isEqualTo(2);

@@ -2,7 +2,6 @@ package belt.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import belt.agent.describe.NodeDescriber;
 import belt.client.ClaimSummary;
 import belt.client.ClusterClient;
 import belt.client.ServiceSummary;
@@ -10,8 +9,6 @@ import belt.client.SharedFile;
 import belt.daemon.testkit.Await;
 import belt.daemon.testkit.FakeTask;
 import belt.daemon.testkit.FakeTasks;
-import belt.daemon.testkit.TestNode;
-import belt.model.NodeDescription;
 import belt.model.ServiceSpec;
 import belt.model.TaskState;
 import belt.model.state.StackReleases;
@@ -245,25 +242,6 @@ class ReleasesTest {
         ci.belt(0, "stack", "rollback", "-y", "-d", "shop");
         deploy(file.formatted(1));
         assertThat(run.out).contains("nothing to do");
-    }
-
-    @Test
-    void withAnOlderManagerDeploymentsWorkAndARollbackSaysWhyNot() throws IOException {
-        TestNode older = world.served().nodes().leader();
-        older.machine()
-                .features(
-                        NodeDescriber.ON_NETWORKS.stream()
-                                .filter(each -> !each.equals(NodeDescription.STATE_RESOURCES))
-                                .toList());
-        older.restart();
-        world.served().nodes().awaitReady();
-        Await.until(
-                "it has reported its features",
-                () -> !world.served().nodes().api().resources().supports(StackReleases.KIND));
-        deploy("services: {web: {image: 'app:1'}}");
-        deploy("services: {web: {image: 'app:2'}}");
-        rollBack(10);
-        assertThat(run.err).contains("too old", "belt upgrade");
     }
 
     @Test

@@ -41,7 +41,7 @@ class UnfinishedWorkTest {
     /// What the command changed, apart from its record in the cluster.
     private List<String> changes() {
         return world.takeChanges().stream()
-                .filter(change -> !change.equals("POST /swarm/update"))
+                .filter(change -> !change.contains("/belt/v1/resources/operation/"))
                 .toList();
     }
 

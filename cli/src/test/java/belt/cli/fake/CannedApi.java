@@ -2,6 +2,7 @@ package belt.cli.fake;
 
 import belt.core.json.JsonObject;
 import belt.model.ContainerFeatures;
+import belt.model.state.OperationRecord;
 import belt.pki.OperatorCa;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpsConfigurator;
@@ -13,7 +14,9 @@ import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.Certificate;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -60,10 +63,14 @@ public final class CannedApi implements AutoCloseable {
     private final Set<Integer> leaderless = ConcurrentHashMap.newKeySet();
 
     /// One whose client has exited.
-    private static final String OPERATION =
-            """
-            {"state":"running","command":"belt restart node2","began":"2026-05-04T10:00:00Z","seen":"2026-05-04T10:00:00Z"}\
-            """;
+    private static final OperationRecord OPERATION =
+            new OperationRecord(
+                    OperationRecord.State.RUNNING,
+                    "",
+                    "belt restart node2",
+                    Instant.parse("2026-05-04T10:00:00Z"),
+                    Instant.parse("2026-05-04T10:00:00Z"),
+                    "");
 
     private CannedApi() {
         String nodes =
@@ -95,9 +102,20 @@ public final class CannedApi implements AutoCloseable {
                 "/swarm",
                 """
                 {"ID":"c1","JoinTokens":{"Worker":"w","Manager":"m"},"TLSInfo":{"TrustRoot":"ROOT"},
-                "Spec":{"Labels":{"belt.op.7":"%s"}}}\
+                "Spec":{"Labels":{}}}\
+                """);
+        answers.put(
+                "/belt/v1/resources/" + OperationRecord.KIND.name(),
                 """
-                        .formatted(OPERATION.replace("\"", "\\\"")));
+                [{"Name":"7","Version":1,"CreatedAt":"2026-05-04T10:00:00Z","UpdatedAt":"2026-05-04T10:00:00Z","Payload":"%s"}]\
+                """
+                        .formatted(
+                                Base64.getEncoder()
+                                        .encodeToString(
+                                                OperationRecord.KIND
+                                                        .encode("7", OPERATION)
+                                                        .payload()
+                                                        .toArray())));
         answers.put(
                 "/belt/v1/waiting",
                 "[{\"ID\":\"n9\",\"Name\":\"node3\",\"Addr\":\"127.99.0.3\",\"From\":\"127.99.0.3\",\"Key\":\"ab\"}]");

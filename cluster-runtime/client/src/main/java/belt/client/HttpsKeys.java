@@ -23,7 +23,6 @@ public record HttpsKeys(ClusterClient manager) {
 
     /// Has no effect if the latest rotation has this id.
     public void rotate(String id) {
-        manager.resources().requireSupport(HttpsKeyRotation.KIND, "HTTPS key rotation");
         manager.resources()
                 .change(
                         HttpsKeyRotation.KIND,

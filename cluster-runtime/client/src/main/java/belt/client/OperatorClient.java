@@ -42,15 +42,15 @@ public final class OperatorClient {
 
     /// Changes what the nodes accept.
     ///
-    /// @return the stored policy; empty if the managers are too old for one
-    public Optional<AccessPolicy> changePolicy(UnaryOperator<AccessPolicy> change) {
+    /// @return the stored policy
+    public AccessPolicy changePolicy(UnaryOperator<AccessPolicy> change) {
         var resources = new ResourceClient(api);
-        return resources.supports(AccessPolicy.KIND)
-                ? resources.change(
+        return resources
+                .change(
                         AccessPolicy.KIND,
                         AccessPolicy.NAME,
                         stored -> Optional.of(change.apply(stored.orElse(AccessPolicy.NONE))))
-                : Optional.empty();
+                .orElseThrow();
     }
 
     /// Makes this one node refuse certificates, even if it is not in the cluster.

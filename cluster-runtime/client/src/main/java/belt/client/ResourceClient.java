@@ -12,58 +12,36 @@ import belt.model.Meta;
 import belt.model.ResourceType;
 import belt.model.StoredResource;
 import belt.model.TypedResource;
-import belt.model.state.legacy.LegacyForms;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.Base64;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
-/// belt's own state in the cluster. While the cluster has older managers, kinds that have a legacy form are read and written in that form.
-/// The form is chosen for each call, because a cluster migrates in the middle of its upgrade.
+/// belt's own state in the cluster.
 public final class ResourceClient {
     private final ApiRequests api;
-    private final LegacyResourceClient legacy;
 
     ResourceClient(ApiRequests api) {
         this.api = api;
-        this.legacy = new LegacyResourceClient(api);
     }
 
-    /// Whether the cluster stores this kind as resources.
-    public boolean supports(ResourceType<?> type) {
-        // No name begins with a dash, so the response is empty.
-        return fetch(type, "-").isPresent();
-    }
-
-    /// @param feature what needs the kind, for the message
-    /// @throws BeltException.Refused if the managers are too old to store it
-    public void requireSupport(ResourceType<?> type, String feature) {
-        if (!supports(type)) {
-            throw new BeltException.Refused(
-                            ClientProblem.NOT_UNDERSTOOD,
-                            "a manager's beltd is too old for " + feature)
-                    .withRemedy("belt upgrade");
-        }
-    }
-
-    /// Sorted by name. Empty if the cluster cannot store the kind in any form.
+    /// Sorted by name. Empty if the leader does not know the kind.
     public <T extends Record> List<TypedResource<T>> list(ResourceType<T> type) {
         return list(type, "");
     }
 
     public <T extends Record> List<TypedResource<T>> list(ResourceType<T> type, String namePrefix) {
-        return fetch(type, namePrefix)
-                .orElseGet(() ->
-                        legacy.list(type).stream()
-                                .filter(each -> each.name().startsWith(namePrefix))
-                                .sorted(Comparator.comparing(StoredResource::name))
-                                .map(type::typed)
-                                .toList());
+        try {
+            return api.getList(path(type) + "?prefix=" + word(namePrefix)).stream()
+                    .map(json -> decode(type, json))
+                    .toList();
+        } catch (BeltException.NotFound _) {
+            return List.of();
+        }
     }
 
     public <T extends Record> Optional<T> find(ResourceType<T> type, String name) {
@@ -77,18 +55,14 @@ public final class ResourceClient {
     public <T extends Record> Optional<T> change(
             ResourceType<T> type, String name, UnaryOperator<Optional<T>> change) {
         return retried(() -> {
-            Optional<List<TypedResource<T>>> listed = fetch(type, name);
-            if (listed.isEmpty()) {
-                return legacy.change(type, name, change);
-            }
-            Optional<TypedResource<T>> seen = named(listed.get(), name);
+            Optional<TypedResource<T>> seen = named(list(type, name), name);
             Optional<T> before = seen.map(TypedResource::value);
             Optional<T> after = change.apply(before);
             if (!after.equals(before)) {
-                String path = path(type, name, seen.map(each -> each.meta().version()).orElse(0L));
+                long version = seen.map(each -> each.meta().version()).orElse(0L);
                 after.ifPresentOrElse(
-                        value -> api.put(path, body(type.encode(name, value))),
-                        () -> api.delete(path));
+                        value -> write(type, name, version, body(type.encode(name, value))),
+                        () -> api.delete(path(type, name, version)));
             }
             return after;
         });
@@ -101,14 +75,10 @@ public final class ResourceClient {
 
     /// Has no effect if the resource does not exist.
     public <T extends Record> void remove(ResourceType<T> type, String name) {
-        if (LegacyForms.findSecretForm(type).isPresent() && !supports(type)) {
-            named(list(type, name), name).ifPresent(seen -> legacy.removeSecret(seen.secretId()));
-        } else {
-            change(type, name, _ -> Optional.empty());
-        }
+        change(type, name, _ -> Optional.empty());
     }
 
-    /// Creates or replaces a resource and its secret content. The kind must have no legacy form.
+    /// Creates or replaces a resource and its secret content.
     public <T extends Record> void put(ResourceType<T> type, String name, T value, Secret content) {
         JsonObject body =
                 body(type.encode(name, value))
@@ -120,7 +90,7 @@ public final class ResourceClient {
         retried(() -> {
             long version =
                     named(list(type, name), name).map(each -> each.meta().version()).orElse(0L);
-            return api.requireSupport(() -> api.put(path(type, name, version), body));
+            return write(type, name, version, body);
         });
     }
 
@@ -134,11 +104,7 @@ public final class ResourceClient {
                         .encodeToString(content.reveal().getBytes(StandardCharsets.UTF_8));
         StoredResource resource = type.encode(name, value);
         if (find(type, name).isEmpty()) {
-            if (supports(type)) {
-                api.put(path(type, name, 0), body(resource).put(data, "Secret"));
-            } else {
-                legacy.createSecret(type, resource, data);
-            }
+            write(type, name, 0, body(resource).put(data, "Secret"));
         }
         return named(list(type, name), name)
                 .orElseThrow(() ->
@@ -148,16 +114,14 @@ public final class ResourceClient {
                 .secretId();
     }
 
-    /// Empty if the cluster does not store the kind as resources.
-    private <T extends Record> Optional<List<TypedResource<T>>> fetch(
-            ResourceType<T> type, String prefix) {
+    private byte[] write(ResourceType<?> type, String name, long version, JsonObject body) {
         try {
-            return Optional.of(
-                    api.getList(path(type) + "?prefix=" + word(prefix)).stream()
-                            .map(json -> decode(type, json))
-                            .toList());
+            return api.put(path(type, name, version), body);
         } catch (BeltException.NotFound _) {
-            return Optional.empty();
+            throw new BeltException.Refused(
+                            ClientProblem.NOT_UNDERSTOOD,
+                            "a manager's beltd is too old to store " + type.name() + " resources")
+                    .withRemedy("belt upgrade");
         }
     }
 

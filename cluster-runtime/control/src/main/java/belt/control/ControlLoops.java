@@ -8,7 +8,6 @@ import belt.control.loop.ControlLoop;
 import belt.control.loop.LoopDriver;
 import belt.control.loop.LoopThread;
 import belt.control.loop.Outbox;
-import belt.control.ops.StateMigration;
 import belt.control.ops.TaskCapacity;
 import belt.control.orchestrator.Orchestrator;
 import belt.control.reaper.Reaper;
@@ -97,8 +96,11 @@ public final class ControlLoops implements AutoCloseable {
                 driver(store, proposer, clock, outbox -> new VolumeMoves(outbox, clock)),
                 driver(store, proposer, clock, outbox -> new VolumeRecoveries(outbox, clock)),
                 driver(store, proposer, clock, IngressNetwork::new),
-                driver(store, proposer, clock, outbox -> new RootRotationReconciler(outbox, clock)),
-                driver(store, proposer, clock, StateMigration::new));
+                driver(
+                        store,
+                        proposer,
+                        clock,
+                        outbox -> new RootRotationReconciler(outbox, clock)));
     }
 
     private static LoopDriver driver(

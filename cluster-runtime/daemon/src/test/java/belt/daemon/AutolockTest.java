@@ -16,7 +16,6 @@ import belt.daemon.testkit.TestNode;
 import belt.http.swarm.node.ClusterControl;
 import belt.model.Cluster;
 import belt.pki.storage.UnlockKey;
-import belt.store.StateLabels;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -41,8 +40,7 @@ class AutolockTest {
                 .updateCluster(
                         now.meta().version(),
                         now.spec().withAutoLock(wanted),
-                        ClusterControl.Rotation.NONE,
-                        StateLabels.RULES);
+                        ClusterControl.Rotation.NONE);
     }
 
     /// Whether a text is readable in any file of a node's keys and log.

@@ -17,7 +17,6 @@ import belt.model.NodeDescription;
 import belt.model.Role;
 import belt.pki.JoinToken;
 import belt.pki.Pem;
-import belt.store.StateLabels;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
@@ -34,12 +33,7 @@ class CaRotationTest {
     private void rotateCa() {
         Cluster now = cluster(cluster.leader());
         ClusterSpec wanted = now.spec().withForceRotate(now.spec().forceRotate() + 1);
-        cluster.control()
-                .updateCluster(
-                        now.meta().version(),
-                        wanted,
-                        ClusterControl.Rotation.NONE,
-                        StateLabels.RULES);
+        cluster.control().updateCluster(now.meta().version(), wanted, ClusterControl.Rotation.NONE);
     }
 
     private static List<String> roots(TestNode node) {

@@ -1,7 +1,5 @@
 package belt.model;
 
-import org.jspecify.annotations.Nullable;
-
 /// The Docker tool whose interpretation of a Compose file a service follows. Code that depends on the dialect asks for a {@link Rule},
 /// so this type lists every difference.
 public enum Dialect {
@@ -85,16 +83,5 @@ public enum Dialect {
 
     public boolean has(Rule rule) {
         return rule.dialect == this;
-    }
-
-    /// The value that a spec stores. Version 0.3.0 stored none, and set `keep-unhealthy` on exactly the services of Compose projects, so
-    /// its specs are migrated when they are read. Other services keep the encoding of that version.
-    ///
-    /// @param declared null if the spec's source has no dialect
-    static @Nullable Dialect toStored(@Nullable Dialect declared, ContainerSpec container) {
-        if (TaskOption.KEEP_UNHEALTHY.isSet(container)) {
-            return declared == null ? COMPOSE : declared;
-        }
-        return declared == STACK ? null : declared;
     }
 }

@@ -46,7 +46,7 @@ public record ServiceSpec(
 
     public ServiceSpec {
 
-        storedDialect = Dialect.toStored(storedDialect, task.container());
+        storedDialect = StoredDialect.of(storedDialect, task.container());
     }
 
     /// A service whose image needs no credentials.

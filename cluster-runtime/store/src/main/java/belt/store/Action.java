@@ -186,7 +186,7 @@ public sealed interface Action {
 
     record RemoveClaim(String volume, long expectedVersion) implements Action {}
 
-    /// Creates (expected version 0) or replaces a resource. Only to be proposed if {@link View#supportsResources}.
+    /// Creates (expected version 0) or replaces a resource.
     record PutResource(StoredResource resource, long expectedVersion) implements Action {}
 
     record RemoveResource(String kind, String name, long expectedVersion) implements Action {}

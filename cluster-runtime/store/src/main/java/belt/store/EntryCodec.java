@@ -16,30 +16,8 @@ import java.util.List;
 /// Encodes log entries. The three actions that occur for every task have a compact encoding of their own; all others
 /// are written as records ({@link RecordCodec}). The first byte is the format: newer ones are rejected.
 public final class EntryCodec {
-    /// The newest format that this version writes; it reads this and all older ones.
+    /// The format that this version writes. Each format only adds to the one before, so one decoder reads them all.
     public static final int FORMAT = 8;
-
-    /// The format without secrets, configs, networks and rotations. Entries that contain none use it, so that older
-    /// managers can read them.
-    private static final int WITHOUT_FILES = 1;
-
-    /// The format with secrets or configs, without networks.
-    private static final int WITHOUT_NETWORKS = 2;
-
-    /// The format with networks, without a replacement of the cluster's CA.
-    private static final int WITHOUT_ROTATION = 3;
-
-    /// The format with these and with an encrypted log, without operators' certificates.
-    private static final int WITHOUT_OPERATORS = 4;
-
-    /// The format with these, without the cluster's history.
-    private static final int WITHOUT_HISTORY = 5;
-
-    /// The format with it, without claims on volumes.
-    private static final int WITHOUT_CLAIMS = 6;
-
-    /// The format with claims, without volume identities and resources.
-    private static final int WITHOUT_RESOURCES = 7;
 
     private static final int RECORD = 0;
     private static final int ASSIGN = 1;
@@ -55,7 +33,7 @@ public final class EntryCodec {
     /// The entry's bytes.
     public static byte[] encode(Entry entry) {
         var out = new WireWriter(1024);
-        out.writeByte(format(entry));
+        out.writeByte(FORMAT);
         long millis = entry.at().toEpochMilli();
         out.writeVarint(millis);
         for (List<Action> transaction : entry.transactions()) {
@@ -66,44 +44,6 @@ public final class EntryCodec {
             out.endNested(start);
         }
         return out.toArray();
-    }
-
-    private static int format(Entry entry) {
-        int format = WITHOUT_FILES;
-        for (List<Action> transaction : entry.transactions()) {
-            for (Action action : transaction) {
-                format = Math.max(format, format(action));
-            }
-        }
-        return format;
-    }
-
-    private static int format(Action action) {
-        return switch (action) {
-            case Action.PutCluster(var cluster, _) when !cluster.operators().isEmpty() ->
-                    WITHOUT_HISTORY;
-            case Action.PutCluster(var cluster, _) ->
-                    !cluster.hasOtherSigner() && cluster.lock() == null
-                            ? WITHOUT_FILES
-                            : WITHOUT_OPERATORS;
-            case Action.PutResource _,
-                    Action.RemoveResource _,
-                    Action.MigrateSecrets _,
-                    Action.ResealFile _,
-                    Action.ResealResource _ ->
-                    FORMAT;
-            case Action.PutClaim(var claim, _) when claim.identity() != null -> FORMAT;
-            case Action.ClaimVolume _, Action.PutClaim _, Action.RemoveClaim _ -> WITHOUT_RESOURCES;
-            case Action.RecordChange _ -> WITHOUT_CLAIMS;
-            case Action.PutNetwork _,
-                    Action.RemoveNetwork _,
-                    Action.RequireNetworks _,
-                    Action.AttachContainer _,
-                    Action.DetachContainers _ ->
-                    WITHOUT_ROTATION;
-            case Action.PutFile _, Action.RemoveFile _, Action.RequireFiles _ -> WITHOUT_NETWORKS;
-            default -> WITHOUT_FILES;
-        };
     }
 
     /// The approximate size of a transaction in bytes, for filling entries.

@@ -29,30 +29,8 @@ import java.util.List;
 /// Encodes snapshots: a magic word, the format, the counters, then one tagged record per object. Contains only
 /// replicated state, in a fixed order: managers with the same state write the same bytes.
 final class SnapshotCodec {
-    /// The newest that this version writes; it reads this and all older ones.
+    /// The format that this version writes. Each format only adds to the one before, so one decoder reads them all.
     static final int FORMAT = 8;
-
-    /// The format without secrets, configs, networks and rotations. Clusters that have none write it, so that older
-    /// managers can read it.
-    private static final int WITHOUT_FILES = 1;
-
-    /// The format with secrets or configs, without networks.
-    private static final int WITHOUT_NETWORKS = 2;
-
-    /// The format with networks, without a replacement of the cluster's CA.
-    private static final int WITHOUT_ROTATION = 3;
-
-    /// The format with these and with an encrypted log, without operators' certificates.
-    private static final int WITHOUT_OPERATORS = 4;
-
-    /// The format with these, without the cluster's history.
-    private static final int WITHOUT_HISTORY = 5;
-
-    /// The format with it, without claims on volumes.
-    private static final int WITHOUT_CLAIMS = 6;
-
-    /// The format with claims, without volume identities and resources.
-    private static final int WITHOUT_RESOURCES = 7;
 
     private static final String MAGIC = "BELTSNAP";
     private static final int CLUSTER = 1;
@@ -81,7 +59,7 @@ final class SnapshotCodec {
     static AtomicFile.Content capture(Tables tables) {
         var out = new WireWriter(2 * CHUNK_BYTES);
         out.writeString(MAGIC);
-        out.writeVarint(format(tables));
+        out.writeVarint(FORMAT);
         out.writeVarint(tables.version);
         out.writeVarint(tables.nextNodeNumber);
         out.writeVarint(tables.nextTaskNumber);
@@ -135,28 +113,6 @@ final class SnapshotCodec {
             out.writeVarint(END);
             out.moveTo(target);
         };
-    }
-
-    private static int format(Tables tables) {
-        Cluster cluster = tables.cluster();
-        if (tables.usesResources()) {
-            return FORMAT;
-        }
-        if (!tables.claims().isEmpty()) {
-            return WITHOUT_RESOURCES;
-        }
-        if (!tables.history().isEmpty()) {
-            return WITHOUT_CLAIMS;
-        }
-        if (cluster != null && !cluster.operators().isEmpty()) {
-            return WITHOUT_HISTORY;
-        }
-        if (cluster != null && (cluster.hasOtherSigner() || cluster.lock() != null)) {
-            return WITHOUT_OPERATORS;
-        }
-        return !tables.networks().isEmpty()
-                ? WITHOUT_ROTATION
-                : tables.files().isEmpty() ? WITHOUT_FILES : WITHOUT_NETWORKS;
     }
 
     private static void put(List<Tagged> objects, int tag, Record object) {

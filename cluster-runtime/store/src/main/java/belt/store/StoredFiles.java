@@ -3,7 +3,7 @@ package belt.store;
 import belt.model.Meta;
 import belt.model.StoredFile;
 import belt.model.StoredResource;
-import belt.model.state.legacy.LegacyForms;
+import belt.model.state.SecretForm;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -41,20 +41,19 @@ final class StoredFiles {
                 .map(id -> "there is no secret or config " + id);
     }
 
-    /// Rejects a write of legacy state that was prepared before the migration and reached the log after it.
+    /// Rejects a secret with the name or labels of belt's own state, unless the log is from before the migration.
     Optional<String> alreadyMigrated(StoredFile file) {
-        return SystemState.isMigrated(tables) && LegacyForms.findSecretForm(file).isPresent()
+        return SystemState.isMigrated(tables) && SecretForm.find(file).isPresent()
                 ? Optional.of(file.name() + " is a resource now")
                 : Optional.empty();
     }
 
-    /// Rejects a migration that would lose a write of legacy state.
+    /// Rejects a migration that would lose a write to one of its secrets.
     Optional<String> changedSince(List<Action.MigratedSecret> secrets) {
         Map<String, Long> stored =
-                SystemState.legacySecrets(tables).stream()
-                        .collect(
-                                Collectors.toMap(
-                                        StoredResource::secretId, each -> each.meta().version()));
+                tables.files().stream()
+                        .filter(file -> SecretForm.find(file).isPresent())
+                        .collect(Collectors.toMap(StoredFile::id, each -> each.meta().version()));
         var seen = new HashMap<String, Long>();
         secrets.forEach(each -> seen.put(each.id(), each.version()));
         return stored.equals(seen)

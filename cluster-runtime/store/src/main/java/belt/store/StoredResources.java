@@ -26,10 +26,6 @@ final class StoredResources {
         return Collections.unmodifiableMap(copies.getOrDefault(volume, Map.of()));
     }
 
-    boolean isEmpty() {
-        return byKind.values().stream().allMatch(Map::isEmpty);
-    }
-
     List<StoredResource> all() {
         return byKind.values().stream().flatMap(each -> each.values().stream()).toList();
     }

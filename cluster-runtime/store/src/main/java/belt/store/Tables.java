@@ -408,12 +408,6 @@ final class Tables implements View {
     }
 
     @Override
-    public boolean usesResources() {
-        return !resources.isEmpty()
-                || claims.values().stream().anyMatch(claim -> claim.identity() != null);
-    }
-
-    @Override
     public Map<NodeId, LocalVolume> copies(String volume) {
         return resources.copies(volume);
     }

@@ -139,14 +139,6 @@ public interface View {
         return find(ClusterRestore.KIND, ClusterRestore.NAME);
     }
 
-    /// Whether the state contains a resource or a volume identity.
-    boolean usesResources();
-
-    /// Whether every manager can read resources and volume identities in the log.
-    default boolean supportsResources() {
-        return managers().stream().allMatch(node -> node.description().knowsVolumes());
-    }
-
     /// The latest changes that somebody asked for, the oldest first.
     Collection<PastChange> history();
 

@@ -92,9 +92,8 @@ class EntryCodecTest {
     }
 
     @Test
-    void formatTwoNeverChanges() throws Exception {
+    void readsFormatTwo() throws Exception {
         var entry = new Entry(Samples.NOON, everyActionOfFormatTwo());
-        Golden.assertSame("EntryCodecTest/format-2.txt", EntryCodec.encode(entry));
         assertThat(EntryCodec.decode(Golden.read("EntryCodecTest/format-2.txt"))).isEqualTo(entry);
     }
 
@@ -109,31 +108,28 @@ class EntryCodecTest {
     }
 
     @Test
-    void formatThreeNeverChanges() throws Exception {
+    void readsFormatThree() throws Exception {
         var entry = new Entry(Samples.NOON, everyActionOfFormatThree());
-        Golden.assertSame("EntryCodecTest/format-3.txt", EntryCodec.encode(entry));
         assertThat(EntryCodec.decode(Golden.read("EntryCodecTest/format-3.txt"))).isEqualTo(entry);
     }
 
     @Test
-    void formatFiveNeverChanges() throws Exception {
+    void readsFormatFive() throws Exception {
         var entry =
                 new Entry(
                         Samples.NOON,
                         List.of(List.of(new Action.PutCluster(Samples.withOperators(), 7))));
-        Golden.assertSame("EntryCodecTest/format-5.txt", EntryCodec.encode(entry));
         assertThat(EntryCodec.decode(Golden.read("EntryCodecTest/format-5.txt"))).isEqualTo(entry);
     }
 
     @Test
-    void formatSixNeverChanges() throws Exception {
+    void readsFormatSix() throws Exception {
         var entry = new Entry(Samples.NOON, List.of(List.of(Samples.change(3))));
-        Golden.assertSame("EntryCodecTest/format-6.txt", EntryCodec.encode(entry));
         assertThat(EntryCodec.decode(Golden.read("EntryCodecTest/format-6.txt"))).isEqualTo(entry);
     }
 
     @Test
-    void formatSevenNeverChanges() throws Exception {
+    void readsFormatSeven() throws Exception {
         Action.PutClaim put = Samples.claim();
         var entry =
                 new Entry(
@@ -143,7 +139,6 @@ class EntryCodecTest {
                                         put,
                                         new Action.ClaimVolume("logs", put.claim().node()),
                                         new Action.RemoveClaim("data", 4))));
-        Golden.assertSame("EntryCodecTest/format-7.txt", EntryCodec.encode(entry));
         assertThat(EntryCodec.decode(Golden.read("EntryCodecTest/format-7.txt"))).isEqualTo(entry);
     }
 
@@ -155,27 +150,12 @@ class EntryCodecTest {
     }
 
     @Test
-    void formatFourNeverChanges() throws Exception {
+    void readsFormatFour() throws Exception {
         var entry =
                 new Entry(
                         Samples.NOON,
                         List.of(List.of(new Action.PutCluster(Samples.rotating(), 7))));
-        Golden.assertSame("EntryCodecTest/format-4.txt", EntryCodec.encode(entry));
         assertThat(EntryCodec.decode(Golden.read("EntryCodecTest/format-4.txt"))).isEqualTo(entry);
-    }
-
-    @Test
-    void managersWithoutFilesCanReadWhatNeedsNone() {
-        byte[] mixed =
-                EntryCodec.encode(
-                        new Entry(
-                                Samples.NOON,
-                                List.of(
-                                        everyAction().getFirst(),
-                                        everyActionOfFormatTwo().getFirst())));
-        assertThat(EntryCodec.encode(new Entry(Samples.NOON, everyAction()))[0])
-                .isEqualTo((byte) 1);
-        assertThat(mixed[0]).isEqualTo((byte) 2);
     }
 
     @Test
@@ -191,9 +171,8 @@ class EntryCodecTest {
     }
 
     @Test
-    void formatOneNeverChanges() throws Exception {
+    void readsFormatOne() throws Exception {
         var entry = new Entry(Samples.NOON, everyAction());
-        Golden.assertSame("EntryCodecTest/format-1.txt", EntryCodec.encode(entry));
         assertThat(EntryCodec.decode(Golden.read("EntryCodecTest/format-1.txt"))).isEqualTo(entry);
     }
 

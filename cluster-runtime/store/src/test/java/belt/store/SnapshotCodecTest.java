@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import belt.core.BeltException;
-import belt.core.Secret;
 import belt.core.codec.RecordCodec;
 import belt.model.Cluster;
 import belt.model.FileKind;
@@ -79,8 +78,7 @@ class SnapshotCodecTest {
     }
 
     @Test
-    void formatOneNeverChanges() throws Exception {
-        Golden.assertSame("SnapshotCodecTest/format-1.txt", save(filled()));
+    void readsFormatOne() throws Exception {
         assertThat(save(load(Golden.read("SnapshotCodecTest/format-1.txt"))))
                 .isEqualTo(save(filled()));
     }
@@ -95,21 +93,9 @@ class SnapshotCodecTest {
     }
 
     @Test
-    void formatTwoNeverChanges() throws Exception {
-        Golden.assertSame("SnapshotCodecTest/format-2.txt", save(withFiles()));
+    void readsFormatTwo() throws Exception {
         assertThat(save(load(Golden.read("SnapshotCodecTest/format-2.txt"))))
                 .isEqualTo(save(withFiles()));
-    }
-
-    @Test
-    void isWrittenInFormatOneAgainOnceTheLastFileIsGone() throws Exception {
-        Store store = withFiles();
-        apply(
-                store,
-                new Action.RemoveFile(Samples.fileId(1)),
-                new Action.RemoveFile(Samples.fileId(2)));
-        assertThat(save(withFiles())[9]).isEqualTo((byte) 2);
-        assertThat(save(store)[9]).isEqualTo((byte) 1);
     }
 
     private static Store withNetworks() {
@@ -143,11 +129,9 @@ class SnapshotCodecTest {
     }
 
     @Test
-    void formatThreeNeverChanges() throws Exception {
-        Golden.assertSame("SnapshotCodecTest/format-3.txt", save(withNetworks()));
+    void readsFormatThree() throws Exception {
         Store loaded = load(Golden.read("SnapshotCodecTest/format-3.txt"));
         assertThat(save(loaded)).isEqualTo(save(withNetworks()));
-        assertThat(save(loaded)[9]).isEqualTo((byte) 3);
     }
 
     private static Store whileTheCaIsReplaced() {
@@ -157,21 +141,17 @@ class SnapshotCodecTest {
     }
 
     @Test
-    void formatFourNeverChanges() throws Exception {
-        Golden.assertSame("SnapshotCodecTest/format-4.txt", save(whileTheCaIsReplaced()));
+    void readsFormatFour() throws Exception {
         Store loaded = load(Golden.read("SnapshotCodecTest/format-4.txt"));
         assertThat(save(loaded)).isEqualTo(save(whileTheCaIsReplaced()));
-        assertThat(save(loaded)[9]).isEqualTo((byte) 4);
     }
 
     @Test
-    void formatFiveNeverChanges() throws Exception {
+    void readsFormatFive() throws Exception {
         Store store = withNetworks();
         apply(store, new Action.PutCluster(Samples.withOperators(), Action.ANY_VERSION));
-        Golden.assertSame("SnapshotCodecTest/format-5.txt", save(store));
         Store loaded = load(Golden.read("SnapshotCodecTest/format-5.txt"));
         assertThat(save(loaded)).isEqualTo(save(store));
-        assertThat(save(loaded)[9]).isEqualTo((byte) 5);
         assertThat(
                         loaded.<List<String>>read(
                                 view -> Objects.requireNonNull(view.cluster()).revokedOperators()))
@@ -179,23 +159,19 @@ class SnapshotCodecTest {
     }
 
     @Test
-    void formatSixNeverChanges() throws Exception {
+    void readsFormatSix() throws Exception {
         Store store = withNetworks();
         apply(store, Samples.change(3));
-        Golden.assertSame("SnapshotCodecTest/format-6.txt", save(store));
         Store loaded = load(Golden.read("SnapshotCodecTest/format-6.txt"));
         assertThat(save(loaded)).isEqualTo(save(store));
-        assertThat(save(loaded)[9]).isEqualTo((byte) 6);
     }
 
     @Test
-    void formatSevenNeverChanges() throws Exception {
+    void readsFormatSeven() throws Exception {
         Store store = withNetworks();
         apply(store, Samples.claim());
-        Golden.assertSame("SnapshotCodecTest/format-7.txt", save(store));
         Store loaded = load(Golden.read("SnapshotCodecTest/format-7.txt"));
         assertThat(save(loaded)).isEqualTo(save(store));
-        assertThat(save(loaded)[9]).isEqualTo((byte) 7);
     }
 
     @Test
@@ -208,22 +184,6 @@ class SnapshotCodecTest {
                 load(save(store))
                         .read(view -> view.history().stream().map(PastChange::number).toList());
         assertThat(numbers).hasSize(200).startsWith(51L).endsWith(250L);
-    }
-
-    @Test
-    void isWrittenInFormatThreeAgainOnceTheCaWasReplaced() throws Exception {
-        Store store = whileTheCaIsReplaced();
-        Cluster cluster = Samples.rotating();
-        Cluster rotated =
-                cluster.rotated(
-                        Objects.requireNonNull(cluster.rotation()), Secret.of("w"), Secret.of("m"));
-        apply(store, new Action.PutCluster(rotated, Action.ANY_VERSION));
-        assertThat(save(store)[9]).isEqualTo((byte) 3);
-        assertThat(load(save(store)).<String>read(view -> root(view))).isEqualTo("NEW ROOT");
-    }
-
-    private static String root(View view) {
-        return Objects.requireNonNull(view.cluster()).rootCertificate();
     }
 
     @Test

@@ -3,11 +3,12 @@ package belt.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import belt.core.Deadline;
-import belt.core.json.Json;
+import belt.model.state.GroupPolicy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -51,38 +52,37 @@ class SimulatedGroupsIT {
     }
 
     /// What `belt up` stores.
-    private void rules(int min, int max, Map<String, Object> settings) {
+    private void rules(
+            int min, int max, String budget, int replacements, Duration down, Duration idle) {
+        var group =
+                new GroupPolicy.MachineGroup(
+                        "w[1:" + max + "]",
+                        min,
+                        max,
+                        "digitalocean",
+                        "s-1vcpu-1gb",
+                        "",
+                        "",
+                        "",
+                        true,
+                        Map.of("tier", "web"),
+                        Map.of());
+        var policy =
+                new GroupPolicy(
+                        List.of(group),
+                        GroupPolicy.Controller.FOREGROUND,
+                        budget,
+                        replacements,
+                        down,
+                        idle);
+        byte[] payload = GroupPolicy.KIND.encode(GroupPolicy.NAME, policy).payload().toArray();
         sh.ok(
                 """
-                api() { curl -sSf --unix-socket nodes/manager1/run/docker.sock "http://node/$1" "${@:2}"; }
-                api swarm | python3 -c '
-                import json, sys
-                cluster = json.load(sys.stdin)
-                cluster["Spec"].setdefault("Labels", {})["belt.groups.rules"] = sys.argv[1]
-                json.dump(cluster["Spec"], open("spec", "w"))
-                print(cluster["Version"]["Index"])' '%s' >version
-                api "swarm/update?version=$(<version)" --json @spec
+                api() { curl -sSf --unix-socket nodes/manager1/run/docker.sock "http://node/belt/v1/resources/group-rules$1" "${@:2}"; }
+                version=$(api '' | grep -o '"Version":[0-9]*' | cut -d: -f2) || true
+                api "/current?version=${version:-0}" -X PUT --json '{"Payload":"%s"}'
                 """
-                        .formatted(
-                                Json.compact(
-                                        Map.of(
-                                                "machines",
-                                                List.of(
-                                                        Map.of(
-                                                                "name",
-                                                                "w[1:" + max + "]",
-                                                                "min",
-                                                                min,
-                                                                "max",
-                                                                max,
-                                                                "provider",
-                                                                "digitalocean",
-                                                                "size",
-                                                                "s-1vcpu-1gb",
-                                                                "labels",
-                                                                Map.of("tier", "web"))),
-                                                "autoscale",
-                                                settings))));
+                        .formatted(Base64.getEncoder().encodeToString(payload)));
     }
 
     private void startController(String variables) {
@@ -120,7 +120,7 @@ class SimulatedGroupsIT {
 
     @Test
     void growsAndShrinksWithinTheProvidersLimits() throws Exception {
-        rules(10, MACHINES, Map.of("budget", "none", "idle", "10s"));
+        rules(10, MACHINES, "none", 5, GroupPolicy.NONE.down(), Duration.ofSeconds(10));
         startController("");
         awaitMachines(10);
 
@@ -163,7 +163,7 @@ class SimulatedGroupsIT {
         System.out.println("seed " + seed);
         var random = new Random(seed);
         ocean.cloud.faults().hurry();
-        rules(2, 16, Map.of("budget", "none", "idle", "5s"));
+        rules(2, 16, "none", 5, GroupPolicy.NONE.down(), Duration.ofSeconds(5));
         sh.ok(SERVICE.formatted(0));
         for (int wanted : List.of(16, 2)) {
             sh.ok("belt service scale -d web=" + wanted);
@@ -210,7 +210,7 @@ class SimulatedGroupsIT {
     @Test
     void tellsEachRefusalOnceAndKeepsItsGuards() throws Exception {
         ocean.cloud.faults().hurry();
-        rules(8, 9, Map.of("budget", "40/month", "down", "5s", "replacements", 1));
+        rules(8, 9, "40/month", 1, Duration.ofSeconds(5), GroupPolicy.NONE.idle());
         startController("DIGITALOCEAN_ACCESS_TOKEN=wrong");
         sh.await("belt why w", ".*failed: .*next attempt at.*");
         sh.ok("kill -9 $(<pid)");
@@ -250,7 +250,7 @@ class SimulatedGroupsIT {
     void givesUpOnMachinesThatDoNotJoin() throws Exception {
         ocean.cloud.faults().hurry();
         ocean.joining(false);
-        rules(3, 3, Map.of("budget", "none"));
+        rules(3, 3, "none", 5, GroupPolicy.NONE.down(), GroupPolicy.NONE.idle());
         startController("BELT_TIMEOUT=10s");
 
         sh.await(

@@ -91,7 +91,7 @@ public record FixedSettings(
                                         new FileSettings.Machines(each.getKey(), each.getValue()))
                                 .toList());
         ResourceClient resources = apis.recentManager().resources();
-        if (!settings.equals(read()) && resources.supports(FileSettings.KIND)) {
+        if (!settings.equals(read())) {
             resources.put(FileSettings.KIND, FileSettings.NAME, settings);
         }
     }

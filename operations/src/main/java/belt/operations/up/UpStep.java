@@ -222,7 +222,6 @@ public sealed interface UpStep extends Step<UpTarget> {
         @Override
         public void execute(UpTarget target) throws InterruptedException {
             ResourceClient resources = target.apis().manager().client().resources();
-            resources.requireSupport(ProxySettings.KIND, "proxy settings");
             resources.put(ProxySettings.KIND, ProxySettings.NAME, settings);
         }
     }

@@ -4,15 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import belt.model.ServiceSpec;
+import belt.operations.applications.stack.AppliedService;
 import belt.operations.applications.stack.Reconciler;
-import belt.operations.applications.stack.SpecHash;
 import belt.operations.up.clusterfile.ClusterFile;
 import belt.operations.up.clusterfile.ClusterFileReader;
 import belt.operations.workspace.plan.Phrase;
 import belt.spec.json.SpecCodec;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /// A service that was created from a file, changed by hand, and is changed by the file again.
@@ -71,14 +69,17 @@ class ServiceMarksTest {
         }
     }
 
-    /// Services that were made before the names of what a file set were kept.
     @Test
-    void aServiceWithTheHashAloneIsWhollyTheFiles() {
+    void theMigratedRecordOfAServiceWithTheHashAloneIsTheFiles() {
         ClusterFile.Service wanted = wanted("{image: hello, env: {A: '1'}, labels: {team: a}}");
-        var labels =
-                new LinkedHashMap<>(
-                        Map.of("team", "a", SpecHash.LABEL, SpecHash.of(wanted.wanted())));
-        ServiceSpec live = marked(wanted).withLabels(labels);
+        ServiceSpec live =
+                marked(wanted)
+                        .withLabel(
+                                AppliedService.LABEL,
+                                """
+                                {"constraints":[],"env":["A"],"keys":["image"],"labels":["team"],"ports":[]}\
+                                """);
+
         assertThat(merged(live, wanted).changes()).isEmpty();
         assertThat(merged(live, wanted("{image: hello}")).changes())
                 .map(Phrase::text)

@@ -107,10 +107,7 @@ final class ComposeDown implements Command {
                         name,
                         live,
                         service -> scope.selects(service, orphans, orphans || legacy),
-                        hasReleases
-                                && !reset
-                                && !legacy
-                                && manager.resources().supports(StackReleases.KIND));
+                        hasReleases && !reset && !legacy);
         Map<String, ServiceSpec> images = findImages(call, scope, removal);
         VolumeDeletion deletion = new DataWiring(call.invocation()).volumeDeletion();
         List<VolumeDeletion.Target> targets =

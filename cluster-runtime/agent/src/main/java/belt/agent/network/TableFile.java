@@ -2,7 +2,6 @@ package belt.agent.network;
 
 import belt.api.Message;
 import belt.api.MessageCodec;
-import belt.api.NetworkMessage.NetworkDelivery;
 import belt.api.NetworkMessage.NetworkUpdate;
 import belt.core.AtomicFile;
 import belt.core.FileFailure;
@@ -11,7 +10,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
-import java.util.List;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -19,15 +17,12 @@ import org.slf4j.LoggerFactory;
 /// This node's table of the cluster's networks, saved so that names and ports work after a restart without managers. A
 /// lost or unreadable file does no other harm: the leader sends everything again.
 ///
-/// An older beltd would not encrypt the traffic of encrypted networks, or that between sites, so it must not read a table
-/// that has any.
-///
 /// @param file one byte for the format, then a {@link NetworkUpdate}
 record TableFile(Path file) {
     private static final Logger LOG = LoggerFactory.getLogger(TableFile.class);
-    private static final byte FORMAT = 1;
-    private static final byte WITH_ENCRYPTED = 2;
-    private static final byte WITH_SITES = 3;
+
+    /// Each format only adds to the one before.
+    private static final byte FORMAT = 3;
 
     Optional<NetworkUpdate> read() {
         try {
@@ -35,7 +30,7 @@ record TableFile(Path file) {
                 return Optional.empty();
             }
             byte[] bytes = Files.readAllBytes(file);
-            if (bytes.length == 0 || bytes[0] < FORMAT || bytes[0] > WITH_SITES) {
+            if (bytes.length == 0 || bytes[0] < 1 || bytes[0] > FORMAT) {
                 LOG.info("ignoring {}: unknown format", file);
                 return Optional.empty();
             }
@@ -52,7 +47,7 @@ record TableFile(Path file) {
     void write(NetworkUpdate all) {
         byte[] payload = MessageCodec.payload((Message) all);
         byte[] bytes = new byte[payload.length + 1];
-        bytes[0] = format(all.networks());
+        bytes[0] = FORMAT;
         System.arraycopy(payload, 0, bytes, 1, payload.length);
         try {
             Files.createDirectories(file.toAbsolutePath().getParent());
@@ -60,15 +55,6 @@ record TableFile(Path file) {
         } catch (IOException e) {
             LOG.warn("cannot write {}: {}", file, FileFailure.reason(e));
         }
-    }
-
-    private static byte format(List<NetworkDelivery> networks) {
-        if (networks.stream().anyMatch(NetworkDelivery::tunneled)) {
-            return WITH_SITES;
-        }
-        return networks.stream().anyMatch(each -> each.network().spec().encrypted())
-                ? WITH_ENCRYPTED
-                : FORMAT;
     }
 
     void delete() {

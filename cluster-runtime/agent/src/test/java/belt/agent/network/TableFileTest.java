@@ -53,7 +53,7 @@ class TableFileTest {
     }
 
     @Test
-    void hidesEncryptedNetworksFromAnOlderBeltd(@TempDir Path folder) throws IOException {
+    void readsEveryFormat(@TempDir Path folder) throws IOException {
         var spec =
                 new NetworkSpec(
                         "safe",
@@ -72,10 +72,13 @@ class TableFileTest {
         NetworkUpdate all = ports().withNetworks(List.of(new NetworkDelivery(network, 4789)));
         var file = new TableFile(folder.resolve("networks"));
         file.write(all);
-        assertThat(file.read()).contains(all);
-        assertThat(Files.readAllBytes(file.file())[0]).isEqualTo((byte) 2);
-        file.write(ports());
-        assertThat(Files.readAllBytes(file.file())[0]).isEqualTo((byte) 1);
+        byte[] bytes = Files.readAllBytes(file.file());
+        assertThat(bytes[0]).isEqualTo((byte) 3);
+        for (byte format = 1; format <= 3; format++) {
+            bytes[0] = format;
+            Files.write(file.file(), bytes);
+            assertThat(file.read()).contains(all);
+        }
     }
 
     @Test

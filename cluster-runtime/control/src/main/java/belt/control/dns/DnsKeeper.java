@@ -19,7 +19,6 @@ import belt.model.state.AcmeOrder;
 import belt.store.Change;
 import belt.store.Proposer;
 import belt.store.Store;
-import belt.store.SystemState;
 import belt.store.View;
 import belt.store.Watch;
 import java.nio.charset.StandardCharsets;
@@ -162,7 +161,7 @@ public final class DnsKeeper implements AutoCloseable {
     private @Nullable RecordWriter connect() {
         Optional<StoredResource> stored =
                 store.read(view ->
-                        SystemState.find(view, DnsSettings.KIND, DnsSettings.NAME)
+                        view.resource(DnsSettings.KIND, DnsSettings.NAME)
                                 .filter(_ ->
                                         view.restore().filter(ClusterRestore::trial).isEmpty()));
         long version = stored.map(each -> each.meta().version()).orElse(0L);

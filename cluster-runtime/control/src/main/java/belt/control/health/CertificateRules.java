@@ -8,7 +8,6 @@ import belt.model.health.ProblemKind;
 import belt.model.state.AcmeOrder;
 import belt.model.state.HostCertificate;
 import belt.pki.Pem;
-import belt.store.SystemState;
 import belt.store.View;
 import java.time.Duration;
 import java.time.Instant;
@@ -64,7 +63,7 @@ record CertificateRules(View view, Instant now, Consumer<Condition> found) {
             return;
         }
         var certificates = new HashMap<String, HostCertificate>();
-        SystemState.list(view, HostCertificate.KIND).stream()
+        view.resources(HostCertificate.KIND).stream()
                 .map(HostCertificate.KIND::decode)
                 .forEach(each ->
                         certificates.merge(
@@ -72,7 +71,7 @@ record CertificateRules(View view, Instant now, Consumer<Condition> found) {
                                 each,
                                 (a, b) -> a.expiresAt().isAfter(b.expiresAt()) ? a : b));
         var errors = new HashMap<String, String>();
-        SystemState.list(view, AcmeOrder.KIND).stream()
+        view.resources(AcmeOrder.KIND).stream()
                 .map(AcmeOrder.KIND::decode)
                 .filter(order -> !order.problem().isEmpty())
                 .forEach(order -> errors.put(order.host(), ": " + order.problem()));

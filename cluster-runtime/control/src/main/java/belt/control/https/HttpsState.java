@@ -25,7 +25,6 @@ import belt.pki.Pem;
 import belt.pki.ServerCertificate;
 import belt.store.Proposer;
 import belt.store.Store;
-import belt.store.SystemState;
 import java.nio.charset.StandardCharsets;
 import java.security.KeyPair;
 import java.time.Duration;
@@ -80,7 +79,7 @@ final class HttpsState {
     /// The key of an account or order.
     <T extends Record> KeyPair key(ResourceType<T> type, TypedResource<T> seen) {
         StoredResource stored =
-                store.read(view -> SystemState.find(view, type, seen.name()))
+                store.read(view -> view.resource(type, seen.name()))
                         .filter(each -> each.secretId().equals(seen.secretId()))
                         .orElseThrow(() -> removed(seen.name()));
         return AcmeKeys.parse(

@@ -4,7 +4,6 @@ import belt.control.ops.RouteChecks;
 import belt.model.FileKind;
 import belt.model.route.PasswordFile;
 import belt.model.route.Protection;
-import belt.store.SystemState;
 import belt.store.View;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,7 +34,7 @@ record RouteAccess(SortedMap<String, UserList> users) {
 
     private static Optional<UserList> find(View view, String name) {
         try {
-            return SystemState.findUserFile(view, FileKind.SECRET, name)
+            return view.fileByName(FileKind.SECRET, name)
                     .map(file ->
                             new UserList(
                                     file.id(),

@@ -23,8 +23,8 @@ public record ImagePlatforms(Function<ClusterImage, Optional<String>> architectu
             return forCreation(spec);
         }
         if (spec.withImageOf(before).image().equals(before.image())) {
-            // Adding a platform to a service from an earlier version would make scaling it an
-            // update of its tasks.
+            // Adding a platform to a service that has none would make scaling it an update of its
+            // tasks.
             return of(before).isEmpty()
                     ? spec
                     : forCreation(of(spec).isEmpty() ? with(spec, of(before)) : spec);

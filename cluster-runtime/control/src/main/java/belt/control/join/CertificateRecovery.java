@@ -160,7 +160,7 @@ public final class CertificateRecovery {
 
     private static List<Action> changes(View view, NodeId id, NodeCertificate reported) {
         Node node = view.node(id).orElse(null);
-        if (node == null || !view.supportsResources() || !view.usesResources()) {
+        if (node == null) {
             return List.of();
         }
         if (view.find(NodeCertificate.KIND, id.value()).filter(reported::equals).isPresent()) {

@@ -122,8 +122,7 @@ final class TicketServer {
                                 new Action.PutNode(node, 0)));
         // Tickets are for new machines. This report lets the autoscaler replace one that fails
         // before it can send its own.
-        if (node.description().knowsVolumes()
-                && store.read(view -> view.supportsResources() && view.usesResources())) {
+        if (node.description().knowsVolumes()) {
             actions.add(
                     new Action.PutResource(
                             NodeVolumes.KIND.encode(id.value(), NodeVolumes.NONE),

@@ -112,9 +112,7 @@ public final class BackupOps {
         Action[] actions =
                 store.read(view ->
                         affected(view, node, plan, event).entrySet().stream()
-                                .filter(each ->
-                                        view.supportsResources()
-                                                && view.claim(each.getKey()).isPresent())
+                                .filter(each -> view.claim(each.getKey()).isPresent())
                                 .map(each ->
                                         put(
                                                 view,

@@ -88,9 +88,7 @@ public final class ClaimOps {
         if (before != null && there != null && continues(before, node, there)) {
             return fresh.withIdentity(Objects.requireNonNull(there.identity()));
         }
-        return view.supportsResources()
-                ? fresh.adoptingAs(VolumeLocations.newIdentity(view, change.volume()))
-                : fresh;
+        return fresh.adoptingAs(VolumeLocations.newIdentity(view, change.volume()));
     }
 
     /// @throws belt.core.BeltException.Conflict as {@link #put}

@@ -13,12 +13,10 @@ import belt.pki.JoinToken;
 import belt.pki.storage.UnlockKey;
 import belt.store.Action;
 import belt.store.Proposer;
-import belt.store.StateLabels;
 import belt.store.Store;
 import belt.store.TxResult;
 import belt.store.View;
 import java.security.SecureRandom;
-import java.util.ArrayList;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -50,14 +48,15 @@ public final class ClusterOps {
     /// ClusterSpec#forceRotate()} begins to replace the CA, anew if that is in progress (swarm-semantics §5.5).
     ///
     /// @param version the version that the caller saw
-    /// @param visible the resources that the caller saw as labels
     /// @throws belt.core.BeltException.InvalidInput if a node's beltd is too old to follow the rotation, or if managers
     ///     cannot be locked
-    public void update(long version, ClusterSpec sent, Rotation rotation, StateLabels visible) {
-        LabelUpdate update =
-                store.read(view -> LabelUpdate.of(view, visible, version, sent.labels()));
-        Cluster cluster = update.cluster();
-        ClusterSpec spec = sent.withLabels(update.labels());
+    public void update(long version, ClusterSpec spec, Rotation rotation) {
+        Cluster cluster =
+                store.read(view -> Optional.ofNullable(view.cluster()))
+                        .orElseThrow(SwarmTexts::noCluster);
+        if (cluster.meta().version() != version) {
+            throw SwarmTexts.outOfSequence();
+        }
         Cluster after =
                 withSpec(cluster, spec, rotation.ca())
                         .withTokens(
@@ -66,15 +65,7 @@ public final class ClusterOps {
         if (spec.autoLockManagers() != cluster.spec().autoLockManagers() || rotation.unlockKey()) {
             after = after.withLock(lock(cluster, spec.autoLockManagers()));
         }
-        var actions = new ArrayList<>(update.actions());
-        // The heartbeats of older clients must not change the cluster's version.
-        boolean onlyState =
-                visible == StateLabels.ALL && !update.changesRules() && after.equals(cluster);
-        if (!onlyState) {
-            actions.add(new Action.PutCluster(after, cluster.meta().version()));
-        }
-        if (!actions.isEmpty()
-                && commit.of(actions.toArray(Action[]::new)) instanceof TxResult.Conflict) {
+        if (commit.of(new Action.PutCluster(after, version)) instanceof TxResult.Conflict) {
             throw SwarmTexts.outOfSequence();
         }
         if (!after.issuingRoot().equals(cluster.issuingRoot())) {

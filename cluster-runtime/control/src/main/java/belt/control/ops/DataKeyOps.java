@@ -60,13 +60,8 @@ public final class DataKeyOps {
         LOG.info("data encryption key rotated");
     }
 
-    /// The migration comes first: it keeps out older managers, which cannot read a key ring.
     private void addKey() {
-        for (List<Action> migration = store.read(StateMigration::transaction);
-                !migration.isEmpty();
-                migration = store.read(StateMigration::transaction)) {
-            commit.of(migration.toArray(Action[]::new));
-        }
+
         commitLatest(view -> {
             requireSupport(view);
             Cluster cluster = cluster(view);

@@ -1,5 +1,7 @@
 package belt.control.ops;
 
+import belt.control.problem.ControlProblem;
+import belt.core.BeltException;
 import belt.core.ByteSize;
 import belt.core.Bytes;
 import belt.core.RandomId;
@@ -10,9 +12,7 @@ import belt.model.Node;
 import belt.model.ResourceChange;
 import belt.model.Service;
 import belt.model.StoredFile;
-import belt.model.StoredResource;
-import belt.model.state.legacy.LegacyForms;
-import belt.model.state.legacy.SecretForm;
+import belt.model.state.SecretForm;
 import belt.pki.storage.DataKey;
 import belt.store.Action;
 import belt.store.Proposer;
@@ -52,10 +52,12 @@ public final class FileOps {
     /// @throws belt.core.BeltException.Conflict if the name is taken
     /// @throws belt.core.BeltException.InvalidInput if a manager's beltd is too old to store it, or it does not fit
     public String create(FileSpec spec) {
-        Optional<SecretForm<?>> form =
-                LegacyForms.findSecretForm(spec.kind(), spec.name(), spec.labels());
-        if (form.isPresent()) {
-            return createResource(form.get(), spec);
+        if (SecretForm.find(spec.kind(), spec.name(), spec.labels()).isPresent()) {
+            throw new BeltException.InvalidInput(
+                    ControlProblem.INVALID_SPEC,
+                    "secret "
+                            + spec.name()
+                            + " cannot be created: its name or labels are reserved for belt");
         }
         String id = RandomId.next();
         while (true) {
@@ -72,7 +74,7 @@ public final class FileOps {
                             spec.template(),
                             key.seal(spec.content(), id, random));
             var actions = new ArrayList<Action>();
-            if (keyless || store.read(FileOps::mayLackDataKey)) {
+            if (keyless) {
                 actions.add(
                         new Action.PutCluster(
                                 cluster.withDataKey(key.text()), cluster.meta().version()));
@@ -84,33 +86,6 @@ public final class FileOps {
             // the name was taken in the meantime, which the next check reports, or the cluster got
             // its key
         }
-    }
-
-    /// An older manager may have dropped the data key while there were no files.
-    static boolean mayLackDataKey(View view) {
-        return view.files().isEmpty() && !SystemState.isMigrated(view);
-    }
-
-    /// Older clients store the autoscaler's credentials as a secret.
-    private String createResource(SecretForm<?> form, FileSpec spec) {
-        store.read(view -> clusterFor(view, spec));
-        StoredResource resource = form.toResource(spec.name(), spec.labels());
-        if (resources
-                .tryApply(
-                        List.of(
-                                new ResourceChange(
-                                        form.type(),
-                                        resource.name(),
-                                        0,
-                                        resource.payload(),
-                                        spec.content())))
-                .isEmpty()) {
-            throw SwarmTexts.fileNameTaken(spec.kind(), spec.name());
-        }
-        return resources
-                .find(form.type(), resource.name())
-                .orElseThrow(SwarmTexts::outOfSequence)
-                .secretId();
     }
 
     private Cluster clusterFor(View view, FileSpec spec) {
@@ -150,12 +125,12 @@ public final class FileOps {
         StoredFile file =
                 store.read(view -> SystemState.findFile(view, id))
                         .orElseThrow(() -> SwarmTexts.fileNotFound(id));
-        Optional<SecretForm<?>> form = LegacyForms.findSecretForm(file);
+        Optional<SecretForm> form = SecretForm.find(file);
         if (form.isPresent()) {
             resources.apply(
                     ResourceChange.remove(
                             form.get().type(),
-                            form.get().toResource(file).name(),
+                            form.get().resourceName(file),
                             file.meta().version()));
             return;
         }

@@ -25,7 +25,6 @@ import belt.pki.Pem;
 import belt.pki.ServerCertificate;
 import belt.pki.storage.DataKey;
 import belt.store.NetworkUse;
-import belt.store.SystemState;
 import belt.store.View;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -218,7 +217,7 @@ public final class RouteChecks {
     /// @throws BeltException.InvalidInput if there is none of that name
     public static String text(View view, FileKind kind, String name) {
         StoredFile file =
-                SystemState.findUserFile(view, kind, name)
+                view.fileByName(kind, name)
                         .orElseThrow(() ->
                                 new BeltException.InvalidInput(
                                         ControlProblem.FILE_MISSING,

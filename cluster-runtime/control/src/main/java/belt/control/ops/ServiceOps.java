@@ -21,7 +21,6 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiFunction;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Requested changes of services; only on the leader. The content of a spec is validated before; these rules need the
@@ -287,11 +286,7 @@ public final class ServiceOps {
         if (!networks.isEmpty()) {
             actions.add(new Action.RequireNetworks(networks));
         }
-        actions.addAll(
-                PortUses.record(
-                        view,
-                        Stream.concat(view.service(service.id()).stream(), Stream.of(service))
-                                .toList()));
+        actions.addAll(PortUses.record(view, service));
         actions.addAll(ServiceClaims.created(view, service));
         List<Action.RemoveClaim> released =
                 releasesClaims ? ServiceClaims.released(view, service) : List.of();
@@ -307,8 +302,7 @@ public final class ServiceOps {
         }
         var actions = new ArrayList<Action>(List.of(new Action.RemoveService(id)));
         actions.addAll(store.read(view -> RepositoryRequests.removedWith(view, id)));
-        actions.addAll(
-                store.read(view -> PortUses.record(view, view.service(id).stream().toList())));
+
         commit.of(actions.toArray(Action[]::new));
     }
 

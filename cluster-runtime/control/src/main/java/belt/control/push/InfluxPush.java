@@ -6,7 +6,6 @@ import belt.model.Cluster;
 import belt.model.FileKind;
 import belt.pki.storage.DataKey;
 import belt.store.Store;
-import belt.store.SystemState;
 import belt.store.View;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -96,7 +95,7 @@ public final class InfluxPush implements AutoCloseable {
         int mark = label.lastIndexOf('#');
         return mark < 0
                 ? label
-                : SystemState.findUserFile(view, FileKind.SECRET, label.substring(mark + 1))
+                : view.fileByName(FileKind.SECRET, label.substring(mark + 1))
                         .map(file ->
                                 new String(
                                         DataKey.of(cluster.dataKey())

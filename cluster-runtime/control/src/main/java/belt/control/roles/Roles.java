@@ -172,7 +172,7 @@ public final class Roles implements AutoCloseable {
                         || view.services().stream().anyMatch(each -> each.spec().hasClaims()))) {
             return tooOld(node, "claims on volumes");
         }
-        if (!node.knowsVolumes() && view.usesResources()) {
+        if (!node.knowsVolumes() && SystemState.isMigrated(view)) {
             return tooOld(node, "volume identities");
         }
         if (!view.services().stream()

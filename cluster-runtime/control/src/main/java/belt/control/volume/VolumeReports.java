@@ -42,27 +42,13 @@ public final class VolumeReports {
     /// Does not block. The result completes exceptionally if this manager is no longer the leader.
     public CompletableFuture<VolumeMessage.VolumeClaims> receive(
             NodeId node, VolumeMessage.VolumeReport report) {
-        Optional<List<Action>> actions =
-                store.read(view ->
-                        canStore(view, report.volumes())
-                                ? Optional.of(changes(view, node, report.volumes()))
-                                : Optional.empty());
+        List<Action> actions = store.read(view -> changes(view, node, report.volumes()));
         CompletableFuture<Boolean> stored =
-                actions.filter(each -> !each.isEmpty())
-                        .map(each ->
-                                proposer.propose(each)
-                                        .thenApply(result -> result instanceof TxResult.Committed))
-                        .orElseGet(() -> CompletableFuture.completedFuture(actions.isPresent()));
+                actions.isEmpty()
+                        ? CompletableFuture.completedFuture(true)
+                        : proposer.propose(actions)
+                                .thenApply(result -> result instanceof TxResult.Committed);
         return stored.thenApply(done -> store.read(view -> reply(view, node, report, done)));
-    }
-
-    /// A cluster without volumes keeps the older log format for as long as it has an older node that may be promoted.
-    private static boolean canStore(View view, NodeVolumes held) {
-        return view.supportsResources()
-                && (view.usesResources()
-                        || !held.equals(NodeVolumes.NONE)
-                        || view.nodes().stream()
-                                .allMatch(node -> node.description().knowsVolumes()));
     }
 
     private static List<Action> changes(View view, NodeId node, NodeVolumes held) {
@@ -138,8 +124,7 @@ public final class VolumeReports {
         var conflicts = new HashMap<String, String>();
         for (VolumeClaim claim : claims) {
             if (claim.node().equals(node)) {
-                VolumeLocations.findConflict(
-                                view, claim, view.supportsResources() ? report.volumes() : null)
+                VolumeLocations.findConflict(view, claim, report.volumes())
                         .ifPresent(text -> conflicts.put(claim.volume(), text));
             } else if (report.volumes().retained().contains(claim.volume())
                     && !isAvailable(view, claim)) {

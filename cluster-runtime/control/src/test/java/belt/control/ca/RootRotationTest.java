@@ -21,7 +21,6 @@ import belt.pki.ClusterCa;
 import belt.pki.JoinToken;
 import belt.pki.tls.CurrentIdentity;
 import belt.store.Action;
-import belt.store.StateLabels;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
@@ -74,8 +73,7 @@ class RootRotationTest {
         ops.update(
                 stored().meta().version(),
                 wanted,
-                new ClusterOps.Rotation(false, false, false, SigningCa.NONE),
-                StateLabels.RULES);
+                new ClusterOps.Rotation(false, false, false, SigningCa.NONE));
         cluster.settle();
         return Objects.requireNonNull(stored().rotation());
     }

@@ -16,7 +16,6 @@ import belt.pki.ClusterCa;
 import belt.pki.storage.UnlockKey;
 import belt.pki.tls.CurrentIdentity;
 import belt.store.Action;
-import belt.store.StateLabels;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
@@ -35,8 +34,7 @@ class ClusterOpsTest {
         ops.update(
                 stored().meta().version(),
                 spec,
-                new ClusterOps.Rotation(false, false, rotate, SigningCa.NONE),
-                StateLabels.RULES);
+                new ClusterOps.Rotation(false, false, rotate, SigningCa.NONE));
         return Objects.requireNonNull(stored().lock());
     }
 

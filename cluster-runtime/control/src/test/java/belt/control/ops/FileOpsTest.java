@@ -90,20 +90,6 @@ class FileOpsTest {
         assertThat(files.content(file(id)).length()).isEqualTo(CONTENT.length());
     }
 
-    @Test
-    void theFirstFileBringsTheKeyToManagersThatDidNotKeepIt() {
-        String first = files.create(spec(FileKind.SECRET, "key"));
-        files.remove(first);
-        long version = cluster().meta().version();
-
-        files.create(spec(FileKind.SECRET, "key"));
-
-        assertThat(cluster().meta().version()).isGreaterThan(version);
-        version = cluster().meta().version();
-        files.create(spec(FileKind.SECRET, "other"));
-        assertThat(cluster().meta().version()).isEqualTo(version);
-    }
-
     private Cluster cluster() {
         return cluster.store.read(view -> Objects.requireNonNull(view.cluster()));
     }

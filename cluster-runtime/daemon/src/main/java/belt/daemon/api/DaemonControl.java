@@ -55,7 +55,6 @@ import belt.model.Usage;
 import belt.model.health.ClusterProblem;
 import belt.model.health.ServiceVerdict;
 import belt.spec.ApiError;
-import belt.store.StateLabels;
 import belt.store.View;
 import java.time.Duration;
 import java.util.Collection;
@@ -361,14 +360,15 @@ public final class DaemonControl implements ClusterControl {
     }
 
     @Override
-    public void updateCluster(
-            long version, ClusterSpec spec, Rotation rotation, StateLabels visible) {
+    public void updateCluster(long version, ClusterSpec spec, Rotation rotation) {
         cluster.update(
                 version,
                 spec,
                 new ClusterOps.Rotation(
-                        rotation.worker(), rotation.manager(), rotation.unlockKey(), rotation.ca()),
-                visible);
+                        rotation.worker(),
+                        rotation.manager(),
+                        rotation.unlockKey(),
+                        rotation.ca()));
     }
 
     @Override

@@ -12,6 +12,7 @@ import belt.model.Meta;
 import belt.model.Network;
 import belt.model.Node;
 import belt.model.NodeDescription;
+import belt.model.state.MigrationMarker;
 import belt.net.SubnetSizes;
 import belt.pki.ClusterCa;
 import belt.pki.JoinToken;
@@ -90,7 +91,10 @@ public record ClusterBirth(
     public List<Action> actions() {
         var actions =
                 new ArrayList<Action>(
-                        List.of(new Action.PutCluster(cluster, 0), new Action.PutNode(node, 0)));
+                        List.of(
+                                new Action.PutCluster(cluster, 0),
+                                new Action.PutNode(node, 0),
+                                new Action.PutResource(MigrationMarker.resource(), 0)));
         ingress.ifPresent(network -> actions.add(new Action.PutNetwork(network, 0)));
         return actions;
     }

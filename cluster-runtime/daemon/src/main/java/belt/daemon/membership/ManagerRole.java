@@ -6,6 +6,7 @@ import belt.control.ca.CaLoader;
 import belt.control.dispatcher.DispatcherSettings;
 import belt.control.dispatcher.ManagerDirectory;
 import belt.control.join.CaServer;
+import belt.control.migration.StateMigration;
 import belt.core.BeltException;
 import belt.core.Loop;
 import belt.core.Secret;
@@ -41,6 +42,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -53,6 +55,7 @@ public final class ManagerRole implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ManagerRole.class);
     private static final Duration HAND_OVER = Duration.ofSeconds(5);
     private static final Duration TAKING_OVER = Duration.ofMinutes(2);
+    private static final Duration MIGRATION_PAUSE = Duration.ofMillis(200);
 
     /// Handles events of the log that concern the whole node.
     public interface Owner {
@@ -267,6 +270,9 @@ public final class ManagerRole implements AutoCloseable {
     }
 
     private void lead() {
+        if (!migrate()) {
+            return;
+        }
         var role =
                 new LeaderRole(
                         store,
@@ -283,6 +289,22 @@ public final class ManagerRole implements AutoCloseable {
         role.start();
         leading.set(role);
         port.lead(role);
+    }
+
+    /// @return false if the term has ended first; the next leader then continues
+    private boolean migrate() {
+        while (true) {
+            try {
+                StateMigration.run(store, raft);
+                return true;
+            } catch (BeltException.Unreachable e) {
+                LOG.info("the migration of the state was interrupted: {}", e.getMessage());
+                LockSupport.parkNanos(MIGRATION_PAUSE.toNanos());
+                if (!raft.isLeader()) {
+                    return false;
+                }
+            }
+        }
     }
 
     private void follow() {

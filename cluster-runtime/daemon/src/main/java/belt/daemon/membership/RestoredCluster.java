@@ -1,6 +1,7 @@
 package belt.daemon.membership;
 
 import belt.control.ca.CaLoader;
+import belt.control.migration.StateMigration;
 import belt.core.BeltException;
 import belt.daemon.join.FirstManager;
 import belt.model.Availability;
@@ -49,6 +50,7 @@ record RestoredCluster(Store content, Node node, NodeIdentity identity) {
         } catch (IOException e) {
             throw new BeltException.Bug("an array can be read", e);
         }
+        StateMigration.run(content, clock.instant());
         Cluster cluster =
                 content.read(view -> Optional.ofNullable(view.cluster()))
                         .orElseThrow(() ->

@@ -18,12 +18,12 @@ import belt.pki.Validity;
 import belt.spec.ApiError;
 import belt.spec.json.Fields;
 import belt.store.Store;
-import belt.store.SystemState;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.security.cert.X509Certificate;
 import java.time.InstantSource;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import java.util.zip.InflaterInputStream;
@@ -100,7 +100,8 @@ public record ApiCertificateIssuer(Store store, ResourceOps resources, InstantSo
     /// A part of the mirror is a deflated JSON object that maps file names to their content.
     private Map<String, String> mirroredKeys() throws IOException {
         var files = new HashMap<String, String>();
-        for (StoredResource part : store.read(view -> SystemState.list(view, MirrorPart.KIND))) {
+        for (StoredResource part :
+                store.read(view -> List.copyOf(view.resources(MirrorPart.KIND)))) {
             if (part.name().startsWith("keys-")) {
                 try (var in =
                         new InflaterInputStream(

@@ -11,7 +11,6 @@ import belt.pki.OperatorCa;
 import belt.spec.ApiError;
 import belt.spec.json.Fields;
 import belt.store.Store;
-import belt.store.SystemState;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -97,7 +96,8 @@ public final class EnrollmentServer {
     }
 
     private synchronized Optional<Machine> find(String name) throws IOException {
-        for (StoredResource stored : store.read(view -> SystemState.list(view, MirrorPart.KIND))) {
+        for (StoredResource stored :
+                store.read(view -> List.copyOf(view.resources(MirrorPart.KIND)))) {
             if (stored.name().startsWith("open-")) {
                 Part part = cache.get(stored.name());
                 if (part == null || part.version() != stored.meta().version()) {

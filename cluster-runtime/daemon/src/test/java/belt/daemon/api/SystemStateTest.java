@@ -3,7 +3,6 @@ package belt.daemon.api;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import belt.agent.describe.NodeDescriber;
 import belt.client.ChangePolicy;
 import belt.client.ClusterClient;
 import belt.client.Credentials;
@@ -13,6 +12,7 @@ import belt.client.link.Patience;
 import belt.client.link.Route;
 import belt.core.Bytes;
 import belt.core.Secret;
+import belt.daemon.membership.ManagerRole;
 import belt.daemon.testkit.Await;
 import belt.daemon.testkit.TestCluster;
 import belt.daemon.testkit.TestNode;
@@ -22,13 +22,12 @@ import belt.model.FileReference;
 import belt.model.FileSpec;
 import belt.model.NetworkAttachmentConfig;
 import belt.model.NetworkSpec;
-import belt.model.NodeDescription;
 import belt.model.ServiceSpec;
 import belt.model.TypedResource;
 import belt.model.state.AcmeOrder;
 import belt.model.state.AutoscalerCredentials;
-import belt.model.state.GroupPolicy;
 import belt.model.state.GroupStatus;
+import belt.model.state.MigrationMarker;
 import belt.model.state.MirrorPart;
 import belt.model.state.OperationRecord;
 import belt.model.state.Release;
@@ -37,6 +36,7 @@ import belt.pki.Operator;
 import belt.pki.OperatorCa;
 import belt.pki.OperatorRole;
 import belt.pki.Pem;
+import belt.store.Action;
 import belt.store.SystemState;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -50,10 +50,8 @@ import java.util.Optional;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
-/// belt's own state through the API of real managers, before and after its migration.
+/// belt's own state through the API of real managers.
 class SystemStateTest {
     private static final Secret TOKEN = Secret.of("TOKEN=hidden\n");
     private static final String CREDENTIALS = AutoscalerCredentials.nameFor(TOKEN);
@@ -68,33 +66,6 @@ class SystemStateTest {
 
     @AutoClose private final TestCluster cluster = TestCluster.builder().start();
     @TempDir private Path folder;
-
-    private TestNode olderNode() {
-        TestNode node = cluster.add();
-        node.machine()
-                .features(
-                        NodeDescriber.ON_NETWORKS.stream()
-                                .filter(each -> !each.equals(NodeDescription.STATE_RESOURCES))
-                                .toList());
-        node.restart();
-        return node;
-    }
-
-    private void upgrade(TestNode node) {
-        node.machine().features(NodeDescriber.ON_NETWORKS);
-        node.restart();
-        awaitMigration(node);
-    }
-
-    private static void awaitMigration(TestNode node) {
-        Await.until(
-                "the migration",
-                () ->
-                        node.membership()
-                                .manager()
-                                .filter(role -> role.store().read(SystemState::isMigrated))
-                                .isPresent());
-    }
 
     private ClusterClient deployer(TestNode node) throws IOException {
         KeyPair keys = OperatorCa.newKeyPair();
@@ -135,15 +106,23 @@ class SystemStateTest {
                                                 id, CREDENTIALS, "accounts", "0", "0", 0400))));
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void onlyAdminsAndBeltsOwnServicesReachSecretState(boolean migrated) throws IOException {
-        TestNode leader = migrated ? cluster.add() : olderNode();
+    @Test
+    void onlyAdminsAndBeltsOwnServicesReachSecretState() throws IOException {
+        TestNode leader = cluster.add();
         leader.init();
         ClusterClient admin = leader.api();
         String id = storeCredentials(admin);
         admin.services().create(mounting("belt-autoscale", id));
-        assertThat(cluster.store().read(SystemState::isMigrated)).isEqualTo(migrated);
+        assertThatThrownBy(() ->
+                        admin.files()
+                                .create(
+                                        new FileSpec(
+                                                FileKind.SECRET,
+                                                "belt-autoscale-0123456789ab",
+                                                Map.of(),
+                                                "",
+                                                Bytes.of(new byte[] {1}))))
+                .hasMessageContaining("reserved for belt");
         assertThatThrownBy(() -> admin.services().create(mounting("mine", id)))
                 .hasMessageContaining("reserved for belt");
         assertThatThrownBy(() -> admin.resources().remove(AutoscalerCredentials.KIND, CREDENTIALS))
@@ -200,44 +179,39 @@ class SystemStateTest {
     }
 
     @Test
-    void aChangeSurvivesAMigrationBetweenItsReadAndItsWrite() {
-        TestNode node = olderNode();
+    void aNewLeaderMigratesBeforeItServesAndSoDoesARestore() {
+        TestNode node = cluster.add();
         node.init();
-        ResourceClient resources = node.api().resources();
-        resources.put(OperationRecord.KIND, "1", UPGRADE);
-        assertThat(node.api().cluster().inspect().labels()).containsOnlyKeys("belt.op.1");
-
-        resources.change(
-                OperationRecord.KIND,
-                "1",
-                seen -> {
-                    if (!resources.supports(OperationRecord.KIND)) {
-                        upgrade(node);
-                        cluster.awaitReady();
-                    }
-                    return seen.map(each -> each.withState(OperationRecord.State.DONE));
-                });
-
-        assertThat(resources.find(OperationRecord.KIND, "1"))
-                .contains(UPGRADE.withState(OperationRecord.State.DONE));
-        assertThat(node.api().cluster().inspect().labels()).isEmpty();
-    }
-
-    @Test
-    void aRestoredOlderBackupIsMigrated() {
-        TestNode older = olderNode();
-        older.init();
-        older.api().resources().put(OperationRecord.KIND, "1", UPGRADE);
-        String id = storeCredentials(older.api());
-
+        assertThat(cluster.store().read(SystemState::isMigrated)).isTrue();
+        node.membership()
+                .manager()
+                .orElseThrow()
+                .raft()
+                .propose(
+                        List.of(
+                                new Action.RemoveResource(
+                                        MigrationMarker.KIND.name(),
+                                        MigrationMarker.NAME,
+                                        Action.ANY_VERSION)))
+                .join();
+        node.api()
+                .cluster()
+                .setLabel(
+                        "belt.op.1",
+                        """
+                        {"state":"running","who":"ada","command":"belt manager upgrade","began":"1970-01-01T00:00:00Z","seen":"1970-01-01T00:00:00Z"}\
+                        """);
         TestNode restored = cluster.add();
-        restored.api().cluster().restore(older.api().cluster().backup(), false);
-        awaitMigration(restored);
+        restored.api().cluster().restore(node.api().cluster().backup(), false);
+        node.restart();
 
-        assertThat(restored.api().resources().find(OperationRecord.KIND, "1")).contains(UPGRADE);
-        assertThat(restored.api().resources().list(AutoscalerCredentials.KIND))
-                .extracting(TypedResource::secretId)
-                .containsExactly(id);
+        for (TestNode each : List.of(node, restored)) {
+            Await.until(
+                    "a leader",
+                    () -> each.membership().manager().flatMap(ManagerRole::leader).isPresent());
+            assertThat(each.api().resources().find(OperationRecord.KIND, "1")).contains(UPGRADE);
+            assertThat(each.api().cluster().inspect().labels()).isEmpty();
+        }
     }
 
     @Test
@@ -263,13 +237,6 @@ class SystemStateTest {
                 .hasMessageContaining("invalid operation name");
         assertThatThrownBy(() -> resources.list(MirrorPart.KIND))
                 .hasMessageContaining("not allowed");
-        assertThatThrownBy(() -> cluster.api().cluster().setLabel("belt.groups.rules", "{"))
-                .hasMessageContaining("not in belt's format");
-        cluster.api()
-                .cluster()
-                .setLabel("belt.groups.rules", "{\"machines\":[{\"name\":\"w[1:3]\",\"max\":2}]}");
-        assertThat(resources.find(GroupPolicy.KIND, GroupPolicy.NAME).orElseThrow().groups())
-                .hasSize(1);
     }
 
     @Test

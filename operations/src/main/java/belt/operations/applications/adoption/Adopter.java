@@ -172,7 +172,6 @@ public final class Adopter {
     private OpenAdoption begin(Adoption adoption) throws InterruptedException {
         ExistingProject project = adoption.project();
         ClusterClient manager = manager();
-        manager.resources().requireSupport(OpenAdoption.KIND, "adopting a Compose project");
         boolean resumed = ExistingProject.openAdoption(manager, project.name()).isPresent();
         LiveStack live = LiveStack.of(manager).of(project.name());
         if (!resumed && !live.services().isEmpty()) {

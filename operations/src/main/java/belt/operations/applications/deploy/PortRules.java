@@ -25,7 +25,8 @@ import java.util.stream.Stream;
 public record PortRules(KeptRules kept, Reporter out) {
     private static final int SSH = 22;
 
-    // Older versions reject unknown purposes, so the reason tells the two kinds apart.
+    // belt 0.4.0 shares the record and rejects unknown purposes, so the reason tells the two kinds
+    // apart.
     private static final String OF_FILE = "published by belt up";
     private static final String OF_DEPLOYMENT = "published by a deployment";
 

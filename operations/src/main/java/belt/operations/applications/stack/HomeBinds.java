@@ -11,7 +11,6 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /// Keeps a bind mount such as `~/data` on the directory that has its data, if the stack was deployed with root's home directory.
-/// Version 0.3.0 did that under sudo.
 ///
 /// @param kept the deployed path, by the source in the files
 record HomeBinds(Map<String, String> kept) {

@@ -2,7 +2,6 @@ package belt.operations.applications.stack;
 
 import belt.client.ClusterClient;
 import belt.model.ServiceSpec;
-import belt.model.state.ImageTags;
 import belt.operations.access.api.Apis;
 import belt.operations.applications.image.ImageInspector;
 import java.util.LinkedHashMap;
@@ -47,7 +46,6 @@ public record ImagePulls(Apis apis, Images images, ImageInspector inspector) {
     /// @throws BeltException.OperationFailed if the registry does not deliver the image
     public ServiceSpec download(ServiceSpec spec) throws InterruptedException {
         ClusterClient manager = apis.recentManager();
-        manager.resources().requireSupport(ImageTags.KIND, "belt compose pull");
         ServiceSpec pinned =
                 images.resolve(
                                 manager,

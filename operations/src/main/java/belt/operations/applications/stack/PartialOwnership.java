@@ -20,7 +20,7 @@ public record PartialOwnership(Map<String, Set<String>> given) implements Owners
     public ServiceSpec merge(ServiceSpec live, ServiceSpec file, Consumer<String> kept) {
         ServiceSpec wanted = marked(file);
         ServiceSpec merged =
-                new PartialMerge(keys(file), last(live, file))
+                new PartialMerge(keys(file), last(live))
                         .merge(
                                 Reconciler.withoutMarks(live),
                                 Reconciler.withoutMarks(wanted),
@@ -37,24 +37,12 @@ public record PartialOwnership(Map<String, Set<String>> given) implements Owners
                 .withLabel(AppliedService.LABEL, AppliedService.of(keys(file), file).text());
     }
 
-    /// What the file set last time. Early versions stored only the hash; if it differs, the file owns every key that they supported.
-    private AppliedService last(ServiceSpec live, ServiceSpec file) {
-        String text = live.labels().getOrDefault(AppliedService.LABEL, "");
-        String hash = live.labels().getOrDefault(SpecHash.LABEL, "");
-        if (!text.isEmpty() || hash.isEmpty()) {
-            return AppliedService.parse(text);
-        }
-        return hash.equals(SpecHash.of(file))
-                ? AppliedService.of(keys(file), file)
-                : AppliedService.of(
-                        Set.of("image", "command", "replicas", "mode", "memory", "cpus"), live);
+    private static AppliedService last(ServiceSpec live) {
+        return AppliedService.parse(live.labels().getOrDefault(AppliedService.LABEL, ""));
     }
 
     /// Whether a service has claims that its file did not set.
     static boolean hasForeignClaims(ServiceSpec live) {
-        return live.claims().declared()
-                && !AppliedService.parse(live.labels().getOrDefault(AppliedService.LABEL, ""))
-                        .labels()
-                        .contains(ClaimLabel.NAME);
+        return live.claims().declared() && !last(live).labels().contains(ClaimLabel.NAME);
     }
 }

@@ -93,10 +93,9 @@ record ReleasePlanning(
     /// Drops the removals of objects that are still needed after the plan, by retained releases or by skipped jobs.
     StackPlan retaining(ClusterClient manager, StackPlan plan) {
         if (plan.steps().stream()
-                        .noneMatch(step ->
-                                step instanceof FileStep.RemoveFile
-                                        || step instanceof NetworkStep.RemoveNetwork)
-                || !manager.resources().supports(StackReleases.KIND)) {
+                .noneMatch(step ->
+                        step instanceof FileStep.RemoveFile
+                                || step instanceof NetworkStep.RemoveNetwork)) {
             return plan;
         }
         List<String> changed = state.changedBy(plan);

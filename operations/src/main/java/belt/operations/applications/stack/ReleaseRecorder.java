@@ -43,7 +43,7 @@ final class ReleaseRecorder {
             UnaryOperator<ServiceSpec> complete,
             Predicate<StackReleases> mayTakeOver) {
         List<String> changed = step.seen().changedBy(plan);
-        if (changed.isEmpty() || !manager.resources().supports(StackReleases.KIND)) {
+        if (changed.isEmpty()) {
             return true;
         }
         List<ServiceSpec> deployed = plan.services().map(complete).toList();
@@ -63,7 +63,7 @@ final class ReleaseRecorder {
 
     void saveCurrent(ClusterClient manager) {
         ReleaseState state = read(manager, StackReleases.NONE);
-        if (!state.changedBy(plan).isEmpty() && manager.resources().supports(StackReleases.KIND)) {
+        if (!state.changedBy(plan).isEmpty()) {
             new TagRecorder(manager).remember(state.current().specs().toList());
             new ReleaseExpiry(manager, out).run();
             save(

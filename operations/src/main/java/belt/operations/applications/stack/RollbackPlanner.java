@@ -372,14 +372,10 @@ public final class RollbackPlanner {
         var problem =
                 new BeltException.Refused(
                         StackProblem.NO_RELEASE, "stack " + stack + " has no earlier release");
-        return manager.resources().supports(StackReleases.KIND)
-                ? problem.withDetail(
-                                "belt keeps the %d releases before the current one; deploy an older version from its files"
-                                        .formatted(StackReleases.MAX_RELEASES))
-                        .withRemedy(deployCommand(stack, state.latest().specs()))
-                : problem.withDetail(
-                                "a manager's beltd is too old to store releases; deployments after the upgrade can be rolled back")
-                        .withRemedy("belt upgrade");
+        return problem.withDetail(
+                        "belt keeps the %d releases before the current one; deploy an older version from its files"
+                                .formatted(StackReleases.MAX_RELEASES))
+                .withRemedy(deployCommand(stack, state.latest().specs()));
     }
 
     /// The command that deploys the files of these services.

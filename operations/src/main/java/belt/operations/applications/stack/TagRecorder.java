@@ -53,21 +53,19 @@ public record TagRecorder(ClusterClient manager) {
 
     /// Records a result of `compose build` for {@link RunImages}. The entry's name has no tag, unlike those of registry images.
     public void built(String project, ClusterImage image) {
-        if (manager.resources().supports(ImageTags.KIND)) {
-            var entry =
-                    new ImageTags.Entry(
-                            project,
-                            image.repository(),
-                            image.digest(),
-                            List.of(),
-                            Instant.EPOCH,
-                            List.of());
-            manager.resources()
-                    .change(
-                            ImageTags.KIND,
-                            ImageTags.NAME,
-                            stored -> Optional.of(stored.orElse(ImageTags.NONE).with(entry)));
-        }
+        var entry =
+                new ImageTags.Entry(
+                        project,
+                        image.repository(),
+                        image.digest(),
+                        List.of(),
+                        Instant.EPOCH,
+                        List.of());
+        manager.resources()
+                .change(
+                        ImageTags.KIND,
+                        ImageTags.NAME,
+                        stored -> Optional.of(stored.orElse(ImageTags.NONE).with(entry)));
     }
 
     /// Reverts the pulls of these tags. Other services keep the images that they have.
@@ -150,7 +148,7 @@ public record TagRecorder(ClusterClient manager) {
 
     private void change(
             List<ServiceSpec> specs, BiFunction<ImageTags, ServiceSpec, ImageTags.Entry> change) {
-        if (specs.isEmpty() || !manager.resources().supports(ImageTags.KIND)) {
+        if (specs.isEmpty()) {
             return;
         }
         manager.resources()

@@ -174,9 +174,8 @@ public final class BackupRepository {
     private boolean isSupported(ServiceSpec spec) throws InterruptedException {
         List<String> features = ContainerFeatures.CURRENT.requiredBy(spec.container());
         return manager().nodes().list().stream()
-                        .filter(each -> each.manager() || each.id().equals(node.id()))
-                        .allMatch(each -> each.description().features().containsAll(features))
-                && manager().resources().supports(RepositoryRequest.KIND);
+                .filter(each -> each.manager() || each.id().equals(node.id()))
+                .allMatch(each -> each.description().features().containsAll(features));
     }
 
     private ClusterClient manager() throws InterruptedException {

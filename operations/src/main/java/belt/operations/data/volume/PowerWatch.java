@@ -120,7 +120,6 @@ public final class PowerWatch {
     private Power fence(ClusterClient manager, NodeSummary node, Machine machine, Power state)
             throws InterruptedException {
         if (nextAttempt.containsKey(node.id())
-                || !manager.resources().supports(ForcedStop.KIND)
                 || manager.resources().find(ForcedStop.KIND, node.id()).isEmpty()) {
             return state;
         }

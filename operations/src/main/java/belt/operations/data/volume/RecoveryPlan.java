@@ -10,7 +10,6 @@ import belt.model.NodeState;
 import belt.model.NodeVolumes;
 import belt.model.backup.BackupStatus;
 import belt.model.backup.RecoveryGroup;
-import belt.model.backup.VolumeRecovery;
 import belt.model.backup.VolumeSnapshot;
 import belt.operations.applications.stack.AnonymousVolumes;
 import belt.operations.workspace.invocation.Risks;
@@ -44,7 +43,7 @@ public record RecoveryPlan(
         var groups = new ArrayList<RecoveryGroup>();
         var warnings = new ArrayList<String>();
         if (node.state() == NodeState.DOWN) {
-            boolean supported = manager.resources().supports(VolumeRecovery.KIND);
+
             for (RecoveryGroup group :
                     RecoveryGroup.of(
                             manager.volumes().claims().stream()
@@ -55,17 +54,11 @@ public record RecoveryPlan(
                                                     claim ->
                                                             Optional.ofNullable(claim.identity()))),
                             manager.services().list().stream().map(ServiceSummary::spec).toList(),
-                            volume ->
-                                    supported
-                                            ? manager.resources().find(BackupStatus.KIND, volume)
-                                            : Optional.empty(),
+                            volume -> manager.resources().find(BackupStatus.KIND, volume),
                             manager.volumes()
                                     .reported()
                                     .getOrDefault(node.id(), NodeVolumes.NONE))) {
-                Optional<String> obstacle =
-                        supported
-                                ? group.findObstacle()
-                                : Optional.of("the leader's beltd is too old");
+                Optional<String> obstacle = group.findObstacle();
                 if (obstacle.isEmpty()) {
                     groups.add(group);
                 } else {

@@ -54,7 +54,7 @@ final class SecretFindings {
     }
 
     private static List<String> evidence(ClusterClient manager, List<ServiceSummary> services) {
-        if (services.isEmpty() || !manager.resources().supports(StackReleases.KIND)) {
+        if (services.isEmpty()) {
             return List.of();
         }
         Map<String, List<ServiceSpec>> saved =

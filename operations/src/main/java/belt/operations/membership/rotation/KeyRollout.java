@@ -144,15 +144,12 @@ public final class KeyRollout {
         return failures;
     }
 
-    /// @return the policy's revision; 0 if the managers are too old to store it
+    /// @return the policy's revision
     long publish(UnaryOperator<AccessPolicy> change) throws InterruptedException {
         var revision = new AtomicLong();
         apis.changeThroughElections(
                 "the managers have the new access policy",
-                manager ->
-                        manager.operators()
-                                .changePolicy(change)
-                                .ifPresent(stored -> revision.set(stored.revision())));
+                manager -> revision.set(manager.operators().changePolicy(change).revision()));
         return revision.get();
     }
 
@@ -163,7 +160,7 @@ public final class KeyRollout {
             throws InterruptedException {
         var pending = new HashMap<String, SessionClient.Question<AccessStatus>>();
         nodes.forEach((name, node) -> {
-            if (revision > 0 && node.state() != NodeState.DOWN) {
+            if (node.state() != NodeState.DOWN) {
                 pending.put(name, new SessionClient.Question<>(node.id(), NodeQuery.access()));
             }
         });

@@ -6,7 +6,7 @@ import belt.client.SharedFile;
 import belt.core.BeltException;
 import belt.model.FileKind;
 import belt.model.ServiceSpec;
-import belt.model.state.legacy.LegacyForms;
+import belt.model.state.SecretForm;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -31,11 +31,16 @@ public record ReservedMount(String service, String secret) {
                         secrets.stream()
                                 .filter(secret ->
                                         mounts(service, secret)
-                                                && !LegacyForms.mayMount(
-                                                        service.name(),
-                                                        FileKind.SECRET,
-                                                        secret.name(),
-                                                        secret.labels()))
+                                                && SecretForm.find(
+                                                                FileKind.SECRET,
+                                                                secret.name(),
+                                                                secret.labels())
+                                                        .filter(form ->
+                                                                !form.type()
+                                                                        .access()
+                                                                        .mountedBy()
+                                                                        .equals(service.name()))
+                                                        .isPresent())
                                 .map(secret -> new ReservedMount(service.name(), secret.name())))
                 .toList();
     }

@@ -37,7 +37,7 @@ public record GroupRules(
                 policy.idle());
     }
 
-    /// The form that the cluster stores. Times are whole seconds, which is all that older managers can store.
+    /// The form that the cluster stores. Times are whole seconds.
     public GroupPolicy toPolicy() {
         if (groups.isEmpty()) {
             return GroupPolicy.NONE;

@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import belt.core.BeltException;
 import belt.model.state.GroupPolicy;
-import belt.model.state.legacy.LabelForm;
-import belt.model.state.legacy.LegacyForms;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -47,12 +45,10 @@ class GroupKeysTest {
                                 "autoscale: {controller: service, budget: $0.5/hour, replacements: 0, down: 90s, idle: 1h}")
                         .rules();
 
-        LabelForm<?> form = LegacyForms.findLabelForm(GroupPolicy.KIND).orElseThrow();
-        String label = form.toText(GroupPolicy.KIND.encode(GroupPolicy.NAME, rules.toPolicy()));
         GroupRules stored =
                 GroupRules.of(
                         GroupPolicy.KIND.decode(
-                                form.toResource("belt.groups.rules", label).orElseThrow()));
+                                GroupPolicy.KIND.encode(GroupPolicy.NAME, rules.toPolicy())));
 
         assertThat(stored)
                 .usingRecursiveComparison()

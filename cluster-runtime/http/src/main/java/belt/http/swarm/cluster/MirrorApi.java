@@ -13,7 +13,6 @@ import belt.model.StoredResource;
 import belt.model.state.MirrorPart;
 import belt.spec.ApiError;
 import belt.spec.json.Fields;
-import belt.store.SystemState;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Base64;
@@ -109,7 +108,7 @@ public final class MirrorApi {
     }
 
     private static List<StoredResource> parts(LocalNode.Standing.Leading leading) {
-        return leading.store().read(view -> SystemState.list(view, MirrorPart.KIND));
+        return leading.store().read(view -> List.copyOf(view.resources(MirrorPart.KIND)));
     }
 
     private static void lease(Exchange exchange, LocalNode.Standing.Leading leading)

@@ -15,21 +15,20 @@ import belt.model.ResourceType;
 import belt.model.StoredResource;
 import belt.model.dns.DnsSettings;
 import belt.model.health.AlertReceiver;
+import belt.model.state.OperationRecord;
 import belt.model.state.ResourceTypes;
+import belt.model.state.SecretForm;
 import belt.model.state.StackReleases;
-import belt.model.state.legacy.LegacyForms;
 import belt.spec.ApiError;
 import belt.spec.json.Fields;
 import belt.spec.json.JsonWriter;
 import belt.store.Store;
-import belt.store.SystemState;
 import java.io.IOException;
 import java.util.Base64;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/// `/belt/v1/resources`: belt's own state, with compare-and-set writes. Status 404 always means that the cluster does not store the kind as
-/// resources, which is also how older managers respond.
+/// `/belt/v1/resources`: belt's own state, with compare-and-set writes. Status 404 always means that the leader does not know the kind.
 public final class ResourcesApi {
     private static final String PATH = "/belt/v1/resources/{kind}";
     private static final Pattern NAME = Pattern.compile("[a-zA-Z0-9][a-zA-Z0-9_.-]{0,199}");
@@ -55,11 +54,7 @@ public final class ResourcesApi {
                         gate.onLeader(ResourcesApi::remove));
     }
 
-    private static ResourceType<?> requireType(
-            List<String> parts, LocalNode.Standing.Leading leading) {
-        if (!leading.store().read(SystemState::servesResources)) {
-            throw ApiError.notFound("resources are not available until all managers are upgraded");
-        }
+    private static ResourceType<?> requireType(List<String> parts) {
         return ResourceTypes.find(parts.getFirst())
                 .orElseThrow(() -> ApiError.notFound("unknown resource kind " + parts.getFirst()));
     }
@@ -67,7 +62,7 @@ public final class ResourcesApi {
     private static void list(
             Exchange exchange, List<String> parts, LocalNode.Standing.Leading leading)
             throws IOException {
-        ResourceType<?> type = requireType(parts, leading);
+        ResourceType<?> type = requireType(parts);
         ClientRole.of(exchange, leading.store())
                 .require(type.access().read(), "reading " + type.name() + " resources");
         String prefix = exchange.query().text("prefix");
@@ -93,7 +88,7 @@ public final class ResourcesApi {
     private static void put(
             Exchange exchange, List<String> parts, LocalNode.Standing.Leading leading)
             throws IOException, InterruptedException {
-        ResourceType<?> type = requireType(parts, leading);
+        ResourceType<?> type = requireType(parts);
         ClientRole.of(exchange, leading.store())
                 .require(type.access().write(), "writing " + type.name() + " resources");
         long version = Requests.version(exchange, "resource");
@@ -134,7 +129,7 @@ public final class ResourcesApi {
 
     private static void remove(
             Exchange exchange, List<String> parts, LocalNode.Standing.Leading leading) {
-        ResourceType<?> type = requireType(parts, leading);
+        ResourceType<?> type = requireType(parts);
         ClientRole.of(exchange, leading.store())
                 .require(type.access().remove(), "removing " + type.name() + " resources");
         long version = Requests.version(exchange, "resource");
@@ -152,9 +147,17 @@ public final class ResourcesApi {
         } catch (MalformedException e) {
             throw ApiError.badRequest("invalid " + type.name() + " payload: " + e.getMessage());
         }
-        if (!NAME.matcher(resource.name()).matches() || !LegacyForms.canRepresent(type, resource)) {
+        if (!NAME.matcher(resource.name()).matches() || !fitsKind(type, resource)) {
             throw ApiError.badRequest("invalid " + type.name() + " name '" + resource.name() + "'");
         }
+    }
+
+    /// Clients sort operations by their numbers, and a secret must be recognized as belt's own.
+    private static boolean fitsKind(ResourceType<?> type, StoredResource resource) {
+        return type.equals(OperationRecord.KIND)
+                ? resource.name().matches("[1-9][0-9]{0,8}")
+                : SecretForm.find(type).stream()
+                        .allMatch(form -> SecretForm.find(form.toSecret(resource)).isPresent());
     }
 
     private static void checkSize(Store store, ResourceType<?> type, String name, int bytes) {

@@ -13,13 +13,11 @@ import belt.model.Cluster;
 import belt.model.ClusterSpec;
 import belt.model.ManagerLock;
 import belt.model.NodeId;
-import belt.model.state.legacy.LegacyForms;
 import belt.spec.ApiError;
 import belt.spec.check.SwarmCheck;
 import belt.spec.json.ClusterSpecJson;
 import belt.spec.json.EchoMarkers;
 import belt.spec.json.Fields;
-import belt.store.StateLabels;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -45,25 +43,15 @@ public final class SwarmApi {
                 .on("POST", "/swarm/leave", (exchange, _) -> leave(exchange));
     }
 
-    private static Cluster cluster(Exchange exchange, LocalNode.Standing.Leading leading) {
+    private static Cluster cluster(LocalNode.Standing.Leading leading) {
         return leading.store()
-                .read(view ->
-                        Optional.ofNullable(view.cluster())
-                                .map(stored -> visibleState(exchange).show(view, stored)))
+                .read(view -> Optional.ofNullable(view.cluster()))
                 .orElseThrow(LeaderGate::leaderless);
-    }
-
-    private static StateLabels visibleState(Exchange exchange) {
-        // Versions of belt before 0.3.0 read their state from labels.
-        return Requests.isFromEarlyBelt(exchange)
-                        || exchange.query().strictFlag(LegacyForms.LABELS_PARAMETER)
-                ? StateLabels.ALL
-                : StateLabels.RULES;
     }
 
     private void inspect(
             Exchange exchange, List<String> parts, LocalNode.Standing.Leading leading) {
-        Cluster cluster = cluster(exchange, leading);
+        Cluster cluster = cluster(leading);
         exchange.json(200, json -> json.object(o -> SwarmJson.members(o, cluster, true)));
     }
 
@@ -77,7 +65,7 @@ public final class SwarmApi {
                         exchange.query().strictFlag("rotateManagerToken"),
                         exchange.query().strictFlag("rotateManagerUnlockKey"),
                         ClusterSpecJson.readSigningCa(body));
-        ClusterSpec now = cluster(exchange, leading).spec();
+        ClusterSpec now = cluster(leading).spec();
 
         ClusterSpec sent = ClusterSpecJson.read(body, now);
         ClusterSpec wanted =
@@ -86,13 +74,13 @@ public final class SwarmApi {
         if (rotation.unlockKey() && !wanted.autoLockManagers()) {
             throw ApiError.badRequest("cannot rotate because autolock is not turned on");
         }
-        leading.control().updateCluster(version, wanted, rotation, visibleState(exchange));
+        leading.control().updateCluster(version, wanted, rotation);
         exchange.empty(200);
     }
 
     private static void unlockKey(
             Exchange exchange, List<String> parts, LocalNode.Standing.Leading leading) {
-        ManagerLock lock = cluster(exchange, leading).lock();
+        ManagerLock lock = cluster(leading).lock();
         String key = lock == null ? "" : lock.key().reveal();
         exchange.json(200, json -> json.object(o -> o.text("UnlockKey", key)));
     }

@@ -1,7 +1,6 @@
 package belt.http.swarm.monitor;
 
 import belt.http.dto.NodeJson;
-import belt.model.Cluster;
 import belt.model.Network;
 import belt.model.Node;
 import belt.model.NodeId;
@@ -17,7 +16,6 @@ import belt.model.TaskState;
 import belt.model.UpdateStatus;
 import belt.model.group.GroupLabels;
 import belt.model.state.GroupDecision;
-import belt.model.state.legacy.LegacyForms;
 import belt.spec.json.Words;
 import belt.store.Change;
 import belt.store.View;
@@ -40,7 +38,6 @@ record ClusterEvent(String type, String action, String id, Map<String, String> a
     /// The kinds of changes that events are made of.
     static Class<?>[] kinds(boolean withTasks) {
         Class<?>[] all = {
-            Change.OfCluster.class,
             Change.OfNode.class,
             Change.OfService.class,
             Change.OfFile.class,
@@ -61,11 +58,11 @@ record ClusterEvent(String type, String action, String id, Map<String, String> a
             case Change.OfNetwork(var before, var after) -> network(before, after);
             case Change.OfTask(var before, var after) ->
                     after != null ? task(before, after, view) : stopped(before, view);
-            case Change.OfCluster(var before, var after) ->
-                    decision(findDecision(before == null ? after : before), findDecision(after));
+
             case Change.OfResource(var before, var after) ->
                     decision(findDecision(before), findDecision(after));
-            case Change.OfAttached _, Change.OfClaim _, Change.OfEverything _ -> Optional.empty();
+            case Change.OfCluster _, Change.OfAttached _, Change.OfClaim _, Change.OfEverything _ ->
+                    Optional.empty();
         };
     }
 
@@ -84,13 +81,6 @@ record ClusterEvent(String type, String action, String id, Map<String, String> a
     private static Optional<GroupDecision> findDecision(@Nullable StoredResource resource) {
         return Optional.ofNullable(resource)
                 .filter(each -> each.kind().equals(GroupDecision.KIND.name()))
-                .map(GroupDecision.KIND::decode);
-    }
-
-    /// Decisions are labels until the cluster's state is migrated.
-    private static Optional<GroupDecision> findDecision(Cluster cluster) {
-        return LegacyForms.findLabelForm(GroupDecision.KIND)
-                .flatMap(form -> form.toResources(cluster.spec().labels()).stream().findFirst())
                 .map(GroupDecision.KIND::decode);
     }
 
@@ -195,7 +185,6 @@ record ClusterEvent(String type, String action, String id, Map<String, String> a
     private static Optional<ClusterEvent> file(
             @Nullable StoredFile before, @Nullable StoredFile after) {
         return Optional.ofNullable(after == null ? before : after)
-                .filter(present -> LegacyForms.findSecretForm(present).isEmpty())
                 .map(present ->
                         new ClusterEvent(
                                 present.kind().toString(),

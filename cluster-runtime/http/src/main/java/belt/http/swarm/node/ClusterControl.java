@@ -31,7 +31,6 @@ import belt.model.TaskId;
 import belt.model.Usage;
 import belt.model.health.ClusterProblem;
 import belt.model.health.ServiceVerdict;
-import belt.store.StateLabels;
 import belt.store.View;
 import java.time.Duration;
 import java.util.Collection;
@@ -239,8 +238,7 @@ public interface ClusterControl {
     /// Replaces the cluster's spec, and on request rotates secrets.
     ///
     /// @param version the version that the client saw
-    /// @param visible the resources that the client saw as labels
-    void updateCluster(long version, ClusterSpec spec, Rotation rotation, StateLabels visible);
+    void updateCluster(long version, ClusterSpec spec, Rotation rotation);
 
     /// Creates, replaces or removes a resource.
     void changeResource(ResourceChange change);

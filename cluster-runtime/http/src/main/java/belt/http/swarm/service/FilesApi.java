@@ -14,7 +14,7 @@ import belt.http.swarm.node.Requests;
 import belt.model.FileKind;
 import belt.model.FileSpec;
 import belt.model.StoredFile;
-import belt.model.state.legacy.LegacyForms;
+import belt.model.state.SecretForm;
 import belt.spec.ApiError;
 import belt.spec.Rpc;
 import belt.spec.check.FileCheck;
@@ -81,8 +81,8 @@ public final class FilesApi {
         return cluster.store().read(SystemState::files).stream()
                 .filter(file -> file.kind() == kind)
                 .filter(file ->
-                        LegacyForms.findAccess(file)
-                                .map(access -> role.has(access.read()))
+                        SecretForm.find(file)
+                                .map(form -> role.has(form.type().access().read()))
                                 .orElse(true))
                 .toList();
     }
@@ -103,12 +103,7 @@ public final class FilesApi {
         }
         FileCheck.check(spec);
         ReservedObjects.checkFile(exchange, cluster.store(), kind, spec.name(), spec.labels());
-        LegacyForms.findSecretForm(kind, spec.name(), spec.labels())
-                .ifPresent(form ->
-                        ClientRole.of(exchange, cluster.store())
-                                .require(
-                                        form.type().access().write(),
-                                        "creating belt's own secret " + spec.name()));
+
         String id = cluster.control().createFile(spec);
         exchange.json(201, json -> json.object(o -> o.text("ID", id)));
     }
@@ -127,8 +122,8 @@ public final class FilesApi {
         Fields body = Requests.body(exchange);
         FileSpec wanted = FileSpecJson.read(kind, body);
         StoredFile file = find(exchange, cluster, parts);
-        if (LegacyForms.findSecretForm(file).isPresent()
-                || LegacyForms.findSecretForm(file.withLabels(wanted.labels())).isPresent()) {
+        if (SecretForm.find(file).isPresent()
+                || SecretForm.find(file.withLabels(wanted.labels())).isPresent()) {
             throw new ApiError(
                     403,
                     "secret "
@@ -153,12 +148,12 @@ public final class FilesApi {
 
     private void remove(Exchange exchange, List<String> parts, LocalNode.Standing.Leading cluster) {
         StoredFile file = find(exchange, cluster, parts);
-        LegacyForms.findAccess(file)
+        SecretForm.find(file)
                 .ifPresentOrElse(
-                        access ->
+                        form ->
                                 ClientRole.of(exchange, cluster.store())
                                         .require(
-                                                access.remove(),
+                                                form.type().access().remove(),
                                                 "removing belt's own secret " + file.name()),
                         () ->
                                 ReservedObjects.checkFile(

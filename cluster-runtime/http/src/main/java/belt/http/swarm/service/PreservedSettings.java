@@ -6,12 +6,10 @@ import belt.http.server.Exchange;
 import belt.http.swarm.node.Requests;
 import belt.model.ContainerFeatures;
 import belt.model.ContainerSpec;
-import belt.model.Dialect;
 import belt.model.Privileges;
 import belt.model.ServiceMode;
 import belt.model.ServiceSettings;
 import belt.model.ServiceSpec;
-import belt.model.TaskOption;
 import belt.model.route.Acme;
 import belt.model.route.Route;
 import belt.model.scale.Autoscale;
@@ -68,10 +66,6 @@ record PreservedSettings(ServiceSpec spec, List<String> warnings) {
                 && !spec.container().taskOptions().equals(sent.container().taskOptions())) {
             // The dialect is preserved together with the task options that implement it.
             spec = spec.withDialect(stored.dialect());
-        } else if (TaskOption.KEEP_UNHEALTHY.isSet(stored.container())
-                && !TaskOption.KEEP_UNHEALTHY.isSet(spec.container())) {
-            // This is how belt 0.3.0 turns a project into a stack. It sends the old dialect back.
-            spec = spec.withDialect(Dialect.STACK);
         }
         if (EchoMarkers.hasCompleteLabels(body)) {
             // An inspected spec has a runtime, and one converted from a Compose file has none.

@@ -11,11 +11,11 @@ import belt.http.server.Router;
 import belt.http.testkit.RawClient;
 import belt.http.testkit.StoredCluster;
 import belt.model.Availability;
-import belt.model.Cluster;
 import belt.model.Node;
 import belt.model.NodeSpec;
 import belt.model.NodeState;
 import belt.model.NodeStatus;
+import belt.model.state.GroupDecision;
 import belt.store.Action;
 import belt.store.Change;
 import java.nio.file.Path;
@@ -114,16 +114,15 @@ class EventsApiTest {
     @Test
     void aDecisionOutlastsTheEventsOfThousandsOfNodes() throws Exception {
         log.refresh();
-        Cluster before = cluster.store().read(view -> Objects.requireNonNull(view.cluster()));
         cluster.apply(
-                new Action.PutCluster(
-                        before.withSpec(
-                                before.spec()
-                                        .withLabels(
-                                                Map.of(
-                                                        "belt.groups.decision",
-                                                        "2026-05-04T10:00:00Z\tw[1:9]\tadds w1"))),
-                        before.meta().version()));
+                new Action.PutResource(
+                        GroupDecision.KIND.encode(
+                                GroupDecision.NAME,
+                                new GroupDecision(
+                                        Instant.parse("2026-05-04T10:00:00Z"),
+                                        "w[1:9]",
+                                        "adds w1")),
+                        0));
         for (int i = 0; i < 1_500; i++) {
             change(1_010, i % 2 == 0 ? Availability.PAUSE : Availability.ACTIVE);
         }

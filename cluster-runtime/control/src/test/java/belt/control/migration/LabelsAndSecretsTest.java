@@ -1,33 +1,40 @@
-package belt.model.state.legacy;
+package belt.control.migration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import belt.core.json.JsonReader;
+import belt.core.Bytes;
 import belt.model.FileKind;
+import belt.model.Meta;
 import belt.model.ResourceType;
+import belt.model.StoredFile;
 import belt.model.StoredResource;
 import belt.model.state.AcmeFailure;
 import belt.model.state.AcmeOrder;
 import belt.model.state.GroupAction;
 import belt.model.state.GroupStatus;
+import belt.model.state.SecretForm;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /// The texts are those of the released version.
-class LegacyFormsTest {
-    private static <T extends Record> T roundTrip(ResourceType<T> type, String key, String text) {
-        LabelForm<?> form = LegacyForms.findLabelForm(type).orElseThrow();
-        StoredResource resource = form.toResource(key, text).orElseThrow();
-        assertThat(JsonReader.parse(form.toText(resource))).isEqualTo(JsonReader.parse(text));
-        return type.decode(resource);
+class LabelsAndSecretsTest {
+    private static <T extends Record> T read(ResourceType<T> type, String key, String text) {
+        return type.decode(find(key, text).orElseThrow());
+    }
+
+    private static Optional<StoredResource> find(String key, String text) {
+        return LabelsAndSecrets.LABELS.stream()
+                .flatMap(form -> form.toResource(key, text).stream())
+                .findFirst();
     }
 
     @Test
     void statusKeepsItsLimitsAndEmptyHolds() {
         GroupStatus status =
-                roundTrip(
+                read(
                         GroupStatus.KIND,
                         "belt.groups.status",
                         """
@@ -60,9 +67,12 @@ class LegacyFormsTest {
                         "1970-01-01T00:01:00Z",
                         "belt.https.failures.limited",
                         "2");
-        SecretForm<?> form =
-                LegacyForms.findSecretForm(FileKind.SECRET, "belt-order-a", labels).orElseThrow();
-        StoredResource order = form.toResource("belt-order-a", labels);
+        var secret =
+                new StoredFile(
+                        FileKind.SECRET, "id", Meta.NEW, "belt-order-a", labels, "", Bytes.empty());
+        SecretForm form = SecretForm.find(secret).orElseThrow();
+        StoredResource order = SecretLabels.toResource(form, secret);
+
         assertThat(AcmeOrder.KIND.decode(order))
                 .isEqualTo(
                         new AcmeOrder(
@@ -78,13 +88,13 @@ class LegacyFormsTest {
     @Test
     void usersSecretsAreNotMistakenForState() {
         for (String name : List.of("belt-cert-mine", "belt-autoscale-token", "belt-acme-account")) {
-            assertThat(LegacyForms.findSecretForm(FileKind.SECRET, name, Map.of())).isEmpty();
+            assertThat(SecretForm.find(FileKind.SECRET, name, Map.of())).isEmpty();
         }
     }
 
     @Test
     void malformedLabelsAreSkipped() {
-        for (LabelForm<?> form : LegacyForms.LABELS) {
+        for (String key : List.of("belt.op.1", "belt.groups.rules", "belt.groups.status")) {
             for (String text :
                     List.of(
                             "",
@@ -94,7 +104,7 @@ class LegacyFormsTest {
                             "a\tb\tc",
                             "{\"seen\":9223372036854775807,\"autoscale\":{\"idle\":\"soon\"}}",
                             "{\"seen\":null,\"machines\":[{\"min\":99999999999}]}")) {
-                assertThat(form.toResource(form.key("1"), text)).as(text).isEmpty();
+                assertThat(find(key, text)).as(text).isEmpty();
             }
         }
     }

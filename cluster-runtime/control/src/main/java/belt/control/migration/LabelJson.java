@@ -1,4 +1,4 @@
-package belt.model.state.legacy;
+package belt.control.migration;
 
 import belt.core.Durations;
 import belt.core.json.JsonReader;

@@ -1,14 +1,9 @@
-package belt.model.state.legacy;
+package belt.control.migration;
 
-import belt.core.json.Json;
 import belt.model.state.GroupAction;
 import belt.model.state.GroupStatus;
 import java.time.Instant;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -25,12 +20,7 @@ final class GroupStatusLabel extends LabelForm<GroupStatus> {
     }
 
     @Override
-    public String key(String name) {
-        return KEY;
-    }
-
-    @Override
-    public Optional<String> findName(String key) {
+    Optional<String> findName(String key) {
         return key.equals(KEY) ? Optional.of(GroupStatus.NAME) : Optional.empty();
     }
 
@@ -81,42 +71,5 @@ final class GroupStatusLabel extends LabelForm<GroupStatus> {
                 json.number("attempts", 0),
                 json.number("paid", 0),
                 json.epochSeconds("retry"));
-    }
-
-    @Override
-    String format(GroupStatus value) {
-        var held = new TreeMap<String, List<String>>();
-        value.held().forEach((group, hold) -> held.put(group, hold.reasons()));
-        var failures = new TreeMap<String, Object>();
-        for (GroupStatus.Failure each : value.failures()) {
-            failures.put(
-                    each.group() + " " + each.action(),
-                    Map.of(
-                            "cause",
-                            each.cause(),
-                            "attempts",
-                            each.attempts(),
-                            "paid",
-                            each.paid(),
-                            "retry",
-                            each.retry().getEpochSecond()));
-        }
-        var json = new LinkedHashMap<String, Object>();
-        json.put("seen", value.seen().getEpochSecond());
-        json.put("doing", new TreeMap<>(value.doing()));
-        json.put("held", held);
-        json.put(
-                "replaced",
-                value.replaced().stream()
-                        .map(each -> Long.toString(each.getEpochSecond()))
-                        .toList());
-        json.put(
-                "futile",
-                value.futile().stream()
-                        .map(each -> each.group() + " " + each.service() + " " + each.specDigest())
-                        .toList());
-        json.put("keptDead", value.keptDead());
-        json.put("failures", failures);
-        return Json.compact(json);
     }
 }

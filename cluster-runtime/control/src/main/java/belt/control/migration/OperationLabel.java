@@ -1,9 +1,7 @@
-package belt.model.state.legacy;
+package belt.control.migration;
 
-import belt.core.json.Json;
 import belt.model.state.OperationRecord;
 import java.time.Instant;
-import java.util.LinkedHashMap;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -17,12 +15,7 @@ final class OperationLabel extends LabelForm<OperationRecord> {
     }
 
     @Override
-    public String key(String name) {
-        return PREFIX + name;
-    }
-
-    @Override
-    public Optional<String> findName(String key) {
+    Optional<String> findName(String key) {
         return key.startsWith(PREFIX)
                 ? Optional.of(key.substring(PREFIX.length()))
                         .filter(name -> name.matches("[1-9][0-9]{0,8}"))
@@ -42,17 +35,5 @@ final class OperationLabel extends LabelForm<OperationRecord> {
                 Instant.parse(json.text("began", "")),
                 Instant.parse(json.text("seen", "")),
                 json.text("progress", ""));
-    }
-
-    @Override
-    String format(OperationRecord value) {
-        var json = new LinkedHashMap<String, Object>();
-        json.put("state", value.state().word());
-        json.put("who", value.who());
-        json.put("command", value.command());
-        json.put("began", value.began().toString());
-        json.put("seen", value.seen().toString());
-        json.put("progress", value.progress());
-        return Json.compact(json);
     }
 }
