@@ -10,7 +10,9 @@ belt ssh m2 -- 'mount -t tmpfs -o size=1m tmpfs /var/lib/docker/volumes && fallo
 caused 'full disk'
 # shellcheck disable=SC2016
 belt ssh m2 -- 'kill -STOP "$(cat /var/run/docker.pid)"'
-caused 'hanging engine'
+# shellcheck disable=SC2016
+belt ssh m2 -- 'for pid in $(find /run -xdev -name init.pid -exec awk 1 {} +); do kill -KILL $pid || true; done'
+caused 'hanging engine without containers'
 belt ssh m3 -- "$(cat fill-memory.sh)"
 caused 'full memory'
 belt service update -y --detach --entrypoint /missing app_updated >&2

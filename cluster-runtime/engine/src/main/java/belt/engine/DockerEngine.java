@@ -28,6 +28,7 @@ public final class DockerEngine implements AutoCloseable {
 
     private final EngineApi api;
     private final EngineChecks checks;
+    private final ContainerProcesses processes = new ContainerProcesses();
     private volatile @Nullable JsonNode knownVersion;
     private final Duration brief;
 
@@ -257,12 +258,19 @@ public final class DockerEngine implements AutoCloseable {
         return found;
     }
 
+    /// Those of the containers that {@link #find} has seen.
+    public ContainerProcesses processes() {
+        return processes;
+    }
+
     /// Finds a container by id or name.
     public Optional<ContainerState> find(String idOrName) throws InterruptedException {
         try {
-            return Optional.of(
+            ContainerState state =
                     EngineReplies.container(
-                            api.get("/containers/" + EngineApi.encode(idOrName) + "/json")));
+                            api.get("/containers/" + EngineApi.encode(idOrName) + "/json"));
+            processes.note(state.id(), state.pid());
+            return Optional.of(state);
         } catch (BeltException.NotFound e) {
             return Optional.empty();
         }

@@ -152,10 +152,16 @@ class QuickstartIT extends SharedCluster {
         Operator.eventually("worker1 is back", () -> nodeState("worker1").equals("Ready"));
     }
 
-    /// Stopped, not killed: the supervisor would restart it.
+    /// The engine is stopped, not killed: the supervisor would restart it. Containers that still ran would stay.
     @Test
     void movesTheContainersOfADeadEngine() throws Exception {
         signalEngine("worker2", "STOP");
+        operator.belt(
+                        "ssh",
+                        "worker2",
+                        "--",
+                        "for pid in $(find /run -xdev -name init.pid -exec awk 1 {} +); do kill -KILL $pid || true; done")
+                .succeeds();
         Operator.eventually(
                 "worker2's engine is missed", () -> nodeState("worker2").equals("Down"));
         Operator.eventually("four tasks run without worker2", () -> tasksElsewhere("worker2") == 4);

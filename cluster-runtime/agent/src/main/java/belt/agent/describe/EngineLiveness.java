@@ -1,13 +1,14 @@
 package belt.agent.describe;
 
 import belt.core.BeltException;
+import belt.engine.ContainerProcesses;
 import java.time.Duration;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Tracks whether the node's engine responds. It counts as dead once it has been silent for as long as a node may be
-/// silent before it is down: restarting the engine loses no task.
+/// silent before it is down, so that restarting it loses no task, and not while all of its containers still run.
 final class EngineLiveness {
     private static final Logger LOG = LoggerFactory.getLogger(EngineLiveness.class);
 
@@ -22,12 +23,14 @@ final class EngineLiveness {
     }
 
     private final Ping ping;
+    private final ContainerProcesses containers;
     private final LongSupplier nanoTime;
     private long failures;
     private long silentSince;
     private String problem = "";
 
-    EngineLiveness(Ping ping, LongSupplier nanoTime) {
+    EngineLiveness(Ping ping, ContainerProcesses containers, LongSupplier nanoTime) {
+        this.containers = containers;
         this.ping = ping;
         this.nanoTime = nanoTime;
     }
@@ -40,6 +43,7 @@ final class EngineLiveness {
         long asked = nanoTime.getAsLong();
         try {
             ping.send();
+            containers.forgetEnded();
             if (failures > 0) {
                 LOG.info("engine is healthy again");
             }
@@ -47,14 +51,12 @@ final class EngineLiveness {
             problem = "";
         } catch (BeltException e) {
             if (++failures == 1) {
-                LOG.info(
-                        "engine does not answer, it is marked unhealthy in {}: {}",
-                        timeout,
-                        e.getMessage());
+                LOG.info("engine does not answer: {}", e.getMessage());
                 silentSince = asked;
             } else if (problem.isEmpty()
                     && failures >= MIN_FAILURES
-                    && asked - silentSince >= timeout.toNanos()) {
+                    && asked - silentSince >= timeout.toNanos()
+                    && !containers.allRun()) {
                 problem = String.valueOf(e.getMessage());
                 LOG.warn("engine is unhealthy, its tasks move to other nodes: {}", problem);
             }

@@ -113,7 +113,10 @@ public final class NodeDescriber {
         this.beltVersion = beltVersion;
         this.labels = Map.copyOf(labels);
         this.engine = engine;
-        this.heartbeat = engine == null ? null : new EngineLiveness(engine::ping, System::nanoTime);
+        this.heartbeat =
+                engine == null
+                        ? null
+                        : new EngineLiveness(engine::ping, engine.processes(), System::nanoTime);
         this.resources = resources;
         this.onNetworks = onNetworks;
         this.tls = tls;

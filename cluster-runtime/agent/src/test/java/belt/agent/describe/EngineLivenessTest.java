@@ -3,6 +3,7 @@ package belt.agent.describe;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import belt.core.BeltException;
+import belt.engine.ContainerProcesses;
 import belt.engine.EngineProblem;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
@@ -12,7 +13,9 @@ class EngineLivenessTest {
 
     private boolean runs = true;
     private Duration now = Duration.ZERO;
-    private final EngineLiveness heartbeat = new EngineLiveness(this::ping, () -> now.toNanos());
+    private final ContainerProcesses containers = new ContainerProcesses();
+    private final EngineLiveness heartbeat =
+            new EngineLiveness(this::ping, containers, () -> now.toNanos());
 
     private void ping() {
         if (!runs) {
@@ -55,6 +58,26 @@ class EngineLivenessTest {
         runs = false;
         assertThat(askAfter(0)).isEmpty();
         assertThat(askAfter(40)).isEmpty();
+        assertThat(askAfter(5)).isEqualTo("it does not answer");
+    }
+
+    @Test
+    void aSilentEngineIsDeadOnlyOnceAContainerHasEnded() throws Exception {
+        Process earlier = new ProcessBuilder("cat").start();
+        Process web = new ProcessBuilder("cat").start();
+        try {
+            containers.note("earlier", earlier.pid());
+            containers.note("web", web.pid());
+            containers.note("db", ProcessHandle.current().pid());
+            earlier.destroyForcibly().waitFor();
+            assertThat(askAfter(0)).isEmpty();
+            runs = false;
+            for (int ping = 0; ping < 5; ping++) {
+                assertThat(askAfter(60)).isEmpty();
+            }
+        } finally {
+            web.destroyForcibly().waitFor();
+        }
         assertThat(askAfter(5)).isEqualTo("it does not answer");
     }
 }
