@@ -8,6 +8,7 @@ import belt.control.slot.Timers;
 import belt.model.ContainerReuse;
 import belt.model.Mount;
 import belt.model.Node;
+import belt.model.Service;
 import belt.model.ServiceMode;
 import belt.model.ServiceSpec;
 import belt.model.ServiceVolumes;
@@ -15,17 +16,24 @@ import belt.model.Task;
 import belt.model.TaskState;
 import belt.model.TaskVolume;
 import belt.model.placement.Candidate;
+import belt.model.placement.Capacity;
+import belt.model.placement.Demand;
 import belt.model.placement.Filter;
+import belt.model.placement.HostFacts;
 import belt.model.placement.Requirements;
 import belt.store.SpecNetworks;
 import belt.store.Store;
+import belt.store.View;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
+import java.util.TreeMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Replaces the tasks that do not start on an impaired node while another node works. The replacement does not wait for the old task,
+/// Replaces the tasks that do not start on an impaired node while another node works and has room. The replacement does not wait for the old task,
 /// which that node may be unable to stop. The old one can still run for a moment when the node recovers, so tasks that write data or
 /// must run only once are left where they are.
 final class OverdueStarts {
@@ -54,13 +62,20 @@ final class OverdueStarts {
                 || task.number() == 0
                 || !task.state().before(TaskState.RUNNING)
                 || decisions.desired(task) != TaskState.RUNNING
-                || !mayMove(slots, slot, task)
-                || !hasBetterNode(slots.service().spec(), node)) {
+                || !mayMove(slots, slot, task)) {
+            return;
+        }
+        List<Node> better = betterNodes(slots.service().spec(), node);
+        if (better.isEmpty()) {
             return;
         }
         Instant due = task.meta().createdAt().plus(LIMIT);
         if (decisions.now().isBefore(due)) {
             timers.add(due, slots.service().id(), slot.key());
+            return;
+        }
+        if (!hasRoom(slots, better)) {
+            timers.add(decisions.now().plus(LIMIT), slots.service().id(), slot.key());
             return;
         }
         LOG.info(
@@ -99,16 +114,64 @@ final class OverdueStarts {
                                         || before.state() == TaskState.SHUTDOWN));
     }
 
-    private boolean hasBetterNode(ServiceSpec spec, Node present) {
+    /// The nodes among which the scheduler would choose, if they are less impaired than the present one.
+    private List<Node> betterNodes(ServiceSpec spec, Node present) {
         Requirements task =
                 Requirements.of(spec)
                         .withEncrypted(store.read(view -> SpecNetworks.usesEncrypted(view, spec)));
         int impairment = Candidate.of(present).host().impairment(task);
-        return impairment > 0
-                && state.nodes().stream()
-                        .map(Candidate::of)
-                        .anyMatch(node ->
-                                Filter.suits(task, node)
-                                        && node.host().impairment(task) < impairment);
+        var better = new TreeMap<Integer, List<Node>>();
+        for (Node node : state.nodes()) {
+            Candidate other = Candidate.of(node);
+            int degree = other.host().impairment(task);
+            if (degree < impairment && Filter.suits(task, other)) {
+                better.computeIfAbsent(degree, _ -> new ArrayList<>()).add(node);
+            }
+        }
+        return better.isEmpty() ? List.of() : better.firstEntry().getValue();
+    }
+
+    /// Whether the nodes can take one more task than those of the service that already wait for a node.
+    private boolean hasRoom(ServiceSlots slots, List<Node> nodes) {
+        Service service = slots.service();
+        Demand demand = Demand.of(service.id().value(), service.spec());
+        if (!demand.needsRoom()) {
+            return true;
+        }
+        long waiting =
+                slots.slots().stream()
+                        .flatMap(slot -> decisions.live(slot).stream())
+                        .filter(task -> task.nodeId() == null)
+                        .count();
+        long room = 0;
+        for (int i = 0; i < nodes.size() && room <= waiting; i++) {
+            Node node = nodes.get(i);
+            room += store.read(view -> room(view, node, service, demand, waiting + 1));
+        }
+        return room > waiting;
+    }
+
+    /// How many of the wanted tasks fit on the node.
+    private static long room(View view, Node node, Service service, Demand demand, long wanted) {
+        var capacity = new Capacity(HostFacts.of(node.description()));
+        long replicas = 0;
+        for (Task task : view.tasksOn(node.id())) {
+            if (task.state().terminal()) {
+                continue;
+            }
+            view.spec(task.serviceId(), task.specVersion())
+                    .ifPresent(
+                            spec -> capacity.reserve(Demand.of(task.serviceId().value(), spec), 1));
+            if (task.serviceId().equals(service.id())
+                    && !task.desired().after(TaskState.COMPLETE)) {
+                replicas++;
+            }
+        }
+        long fitting = 0;
+        while (fitting < wanted && Filter.hasRoom(demand, capacity, replicas + fitting)) {
+            capacity.reserve(demand, 1);
+            fitting++;
+        }
+        return fitting;
     }
 }

@@ -7,6 +7,7 @@ import belt.control.SteppedCluster;
 import belt.model.Availability;
 import belt.model.NodeCondition.Kind;
 import belt.model.NodeId;
+import belt.model.Resources;
 import belt.model.ServiceId;
 import belt.model.ServiceMode;
 import belt.model.ServiceSpec;
@@ -136,6 +137,31 @@ class ImpairedNodeTest {
         cluster.conditions(second);
         cluster.settle();
         assertThat(where(web)).containsExactly(second);
+    }
+
+    @Test
+    void overdueStartsMoveOnlyAsFarAsThereIsRoom() {
+        Resources all = cluster.node(second).description().resources();
+        ServiceId other =
+                create(reserving("other", 1, all).withConstraints(List.of("node.hostname==node2")));
+        ServiceId web =
+                hang(reserving("web", 2, new Resources(0, all.memoryBytes() / 2, 0, List.of())));
+        cluster.conditions(first, Kind.ENGINE);
+        cluster.pass(LONG);
+        assertThat(cluster.tasks(web)).extracting(Task::nodeId).containsExactly(first, first);
+
+        cluster.update(
+                other,
+                reserving("other", 1, new Resources(0, all.memoryBytes() / 2, 0, List.of()))
+                        .withConstraints(List.of("node.hostname==node2")));
+        cluster.pass(LONG);
+        assertThat(where(web)).containsExactly(second);
+        assertThat(cluster.tasks(web)).hasSize(3);
+    }
+
+    private static ServiceSpec reserving(String name, int replicas, Resources each) {
+        return Specs.withTask(
+                Specs.replicated(name, replicas), task -> Specs.reserving(task, each));
     }
 
     @Test
