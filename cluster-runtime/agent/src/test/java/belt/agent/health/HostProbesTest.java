@@ -27,6 +27,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 class HostProbesTest {
     private static final InetAddress LOOPBACK = InetAddress.getLoopbackAddress();
+    private static final int SERVER_FAILURE = 2;
+    private static final int NO_SUCH_NAME = 3;
 
     @Test
     void writingLeavesNothingAndNamesTheKernelsReason(@TempDir Path directory) throws IOException {
@@ -82,19 +84,43 @@ class HostProbesTest {
             var servers = new AtomicReference<>(List.of(dead));
             var probe = new NameServerProbe(servers::get, Duration.ofMillis(400));
             assertThatCode(probe::run).doesNotThrowAnyException();
-            var question = new FutureTask<>(() -> echo(replying));
+            var question = new FutureTask<>(() -> reply(replying, NO_SUCH_NAME));
             Thread.ofPlatform().start(question);
             servers.set(List.of(dead, new InetSocketAddress(LOOPBACK, replying.getLocalPort())));
             probe.run();
-            assertThat(question.get()).contains("\tlocalhost\0");
+            assertThat(question.get()).containsPattern("\rbelt-[0-9a-f]{8}\4test\0");
             servers.set(List.of(dead));
             assertThatThrownBy(probe::run).hasMessageContaining("timed out");
         }
     }
 
-    private static String echo(DatagramSocket server) throws IOException {
+    @Test
+    void aCacheWithoutAnUpstreamIsMissedOnlyAfterItHadOne() throws Exception {
+        try (var cache = new DatagramSocket(0, LOOPBACK)) {
+            var probe =
+                    new NameServerProbe(
+                            () -> List.of(new InetSocketAddress(LOOPBACK, cache.getLocalPort())),
+                            Duration.ofSeconds(30));
+            var questions =
+                    new FutureTask<>(() ->
+                            List.of(
+                                    reply(cache, SERVER_FAILURE),
+                                    reply(cache, NO_SUCH_NAME),
+                                    reply(cache, SERVER_FAILURE),
+                                    reply(cache, NO_SUCH_NAME)));
+            Thread.ofPlatform().start(questions);
+            probe.run();
+            probe.run();
+            assertThatThrownBy(probe::run).hasMessageContaining("its upstream may be down");
+            probe.run();
+            assertThat(questions.get()).doesNotHaveDuplicates();
+        }
+    }
+
+    private static String reply(DatagramSocket server, int code) throws IOException {
         var packet = new DatagramPacket(new byte[512], 512);
         server.receive(packet);
+        packet.getData()[3] = (byte) code;
         server.send(packet);
         return new String(packet.getData(), 0, packet.getLength(), StandardCharsets.ISO_8859_1);
     }
