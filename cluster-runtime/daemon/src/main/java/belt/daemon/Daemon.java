@@ -30,6 +30,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -84,16 +85,19 @@ public final class Daemon implements AutoCloseable {
         runtime.start(() ->
                 node.worker()
                         .ifPresent(role -> role.reconnect("the node's description has changed")));
+        var own = new ArrayList<Loop>();
         this.api =
                 new DaemonApi(addresses, identity, runtime, node, clock)
                         .start(
                                 listeners(),
                                 front,
-                                work ->
-                                        background.add(
-                                                Thread.ofVirtual()
-                                                        .name("api background")
-                                                        .start(Loop.vital(work))));
+                                work -> {
+                                    own.add(work.loop());
+                                    background.add(
+                                            Thread.ofVirtual()
+                                                    .name("api background")
+                                                    .start(Loop.vital(work)));
+                                });
         if (!config.apiListen().isEmpty() && api.tlsAddress().isEmpty()) {
             node.apiTls().whenCreated(() -> api.listen(tlsListener()));
         }
@@ -107,11 +111,15 @@ public final class Daemon implements AutoCloseable {
                 config.apiSocket(),
                 api.tlsAddress().map(Object::toString).orElse("no TLS"));
         this.joining = TicketedJoin.start(config, node, runtime);
-        var own = new ArrayList<>(runtime.loops());
         if (dockerSocket != null) {
             own.add(dockerSocket.loop());
         }
-        this.watch = new LoopWatch(node, own, runtime.conditions(), fatal);
+        this.watch =
+                new LoopWatch(
+                        node,
+                        () -> Stream.concat(own.stream(), runtime.loops().stream()).toList(),
+                        runtime.conditions(),
+                        fatal);
         watch.start();
     }
 

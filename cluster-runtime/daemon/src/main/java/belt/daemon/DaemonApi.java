@@ -1,5 +1,6 @@
 package belt.daemon;
 
+import belt.core.LoopWork;
 import belt.daemon.api.DaemonDisk;
 import belt.daemon.api.DaemonLogs;
 import belt.daemon.api.DaemonMetrics;
@@ -28,7 +29,7 @@ import belt.overlay.diagnosis.NodeDiagnosis;
 import belt.pki.tls.CurrentIdentity;
 import java.time.InstantSource;
 import java.util.List;
-import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
 /// Connects the HTTP API with the parts of a daemon.
@@ -42,7 +43,9 @@ record DaemonApi(
     /// @param front what receives the requests in place of the API, given the API
     /// @param background runs work that continues until it is interrupted
     ApiServer start(
-            List<Listener> listeners, UnaryOperator<ApiHandler> front, Executor background) {
+            List<Listener> listeners,
+            UnaryOperator<ApiHandler> front,
+            Consumer<LoopWork> background) {
         return ApiServer.start(
                 listeners,
                 "Docker/28.5.2",
@@ -69,7 +72,7 @@ record DaemonApi(
         };
     }
 
-    private ApiHandler handler(Executor background) {
+    private ApiHandler handler(Consumer<LoopWork> background) {
         DaemonConfig config = addresses.config();
         var engine = config.engine().map(Engine::at).orElseGet(Engine::none);
         NodeDescription described = runtime.description();

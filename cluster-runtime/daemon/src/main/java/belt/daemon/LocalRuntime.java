@@ -118,6 +118,7 @@ final class LocalRuntime implements NodeHost {
     private final NodeDescriber describer;
     private final WorkChecks checks;
     private final List<Runnable> toClose = new CopyOnWriteArrayList<>();
+    private volatile List<Loop> processLoops = List.of();
     private volatile Runnable onChange = () -> {};
     private volatile Duration timeout = Duration.ofSeconds(5).multipliedBy(GRACE_BEATS);
 
@@ -281,6 +282,7 @@ final class LocalRuntime implements NodeHost {
     @Override
     public List<Loop> loops() {
         var all = new ArrayList<>(List.of(timer.loop(), describing, reserving));
+        all.addAll(processLoops);
         if (networks != null) {
             all.addAll(networks.loops());
         }
@@ -444,6 +446,7 @@ final class LocalRuntime implements NodeHost {
                         Clock.systemUTC(),
                         networks == null ? null : networks.forProcesses());
         toClose.add(exec::close);
+        processLoops = List.of(exec.loop());
         executors.put(TaskRuntime.EXEC, exec);
         if (volumes != null) {
             var withBackups =

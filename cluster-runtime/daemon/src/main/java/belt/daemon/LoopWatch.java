@@ -33,7 +33,7 @@ public final class LoopWatch implements AutoCloseable {
 
     private final ClusterNode node;
     private final NodeConditions conditions;
-    private final List<Loop> own;
+    private final Supplier<List<Loop>> own;
     private final Consumer<BeltException> fatal;
     private final CountDownLatch closed = new CountDownLatch(1);
     private volatile Supplier<Optional<String>> deaths = Optional::empty;
@@ -42,7 +42,7 @@ public final class LoopWatch implements AutoCloseable {
     /// @param own the loops that run whatever the node's role
     LoopWatch(
             ClusterNode node,
-            List<Loop> own,
+            Supplier<List<Loop>> own,
             NodeConditions conditions,
             Consumer<BeltException> fatal) {
         this.node = node;
@@ -77,7 +77,7 @@ public final class LoopWatch implements AutoCloseable {
         UnaryOperator<Duration> stretch =
                 usual -> manager.map(role -> role.raft().stretch(usual)).orElse(usual);
         var stalls = new HashMap<String, String>();
-        var loops = new ArrayList<>(own);
+        var loops = new ArrayList<>(own.get());
         node.worker().ifPresent(role -> loops.addAll(role.loops()));
         manager.ifPresent(role -> loops.addAll(role.loops()));
         for (Loop loop : loops) {

@@ -1,5 +1,6 @@
 package belt.http;
 
+import belt.core.LoopWork;
 import belt.http.json.Json;
 import belt.http.relay.Engine;
 import belt.http.relay.EnginePassThrough;
@@ -21,7 +22,7 @@ import belt.http.swarm.node.OwnInfo;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.InstantSource;
-import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 
 /// The Docker Engine API of one node: the cluster's part and `/belt/v1` are served here, all else by the engine.
 public final class DockerApi {
@@ -72,14 +73,14 @@ public final class DockerApi {
             OwnInfo own,
             InstantSource clock,
             ClusterNetworks networks,
-            Executor background) {
+            Consumer<LoopWork> background) {
         DockerApi api = new DockerApi(engine, own.beltVersion(), local, clock);
         Router router = api.routes();
         var swarm =
                 new SwarmRoutes(
                         local, logs, forwarder, engine, api.passThrough, own, clock, networks);
         swarm.addTo(router, api.followers);
-        swarm.background().forEach(background::execute);
+        swarm.background().forEach(background);
         return router;
     }
 

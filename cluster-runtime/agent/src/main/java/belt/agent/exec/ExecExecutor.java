@@ -7,6 +7,7 @@ import belt.agent.task.StartLimiter;
 import belt.agent.task.TaskWork;
 import belt.agent.timer.Timer;
 import belt.core.BeltException;
+import belt.core.Loop;
 import belt.linux.CgroupLayout;
 import belt.linux.ControlGroup;
 import belt.linux.MountTable;
@@ -58,6 +59,10 @@ public final class ExecExecutor implements Executor, AutoCloseable {
         this.startLimiter = startLimiter;
         this.watch = new ExecWatch(timer, clock);
         this.network = new ExecNetwork(networks, new ProcessPorts());
+    }
+
+    public Loop loop() {
+        return watch.loop();
     }
 
     @Override

@@ -44,7 +44,7 @@ final class ExecWatch implements AutoCloseable {
         boolean complained;
     }
 
-    private final Loop loop = new Loop("process watch", LOG::warn);
+    private final Loop loop = new Loop("process watch", Duration.ofMinutes(5), LOG::warn);
     private final Timer timer;
     private final InstantSource clock;
     private final ReentrantLock lock = new ReentrantLock();
@@ -56,6 +56,10 @@ final class ExecWatch implements AutoCloseable {
     ExecWatch(Timer timer, InstantSource clock) {
         this.timer = timer;
         this.clock = clock;
+    }
+
+    Loop loop() {
+        return loop;
     }
 
     void watch(Watched process) {

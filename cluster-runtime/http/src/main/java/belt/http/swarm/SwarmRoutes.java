@@ -1,5 +1,6 @@
 package belt.http.swarm;
 
+import belt.core.LoopWork;
 import belt.http.relay.Engine;
 import belt.http.relay.LeaderForwarder;
 import belt.http.server.ApiHandler;
@@ -145,7 +146,7 @@ public final class SwarmRoutes {
 
     /// Work beside the requests, each for a thread of its own until that is interrupted: releases the addresses of removed
     /// containers, samples the cluster's metrics, and keeps its latest events.
-    public List<Runnable> background() {
+    public List<LoopWork> background() {
         return List.of(attachments, trend, events);
     }
 

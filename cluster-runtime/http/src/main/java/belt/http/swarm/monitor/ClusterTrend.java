@@ -2,6 +2,7 @@ package belt.http.swarm.monitor;
 
 import belt.core.Deadline;
 import belt.core.Loop;
+import belt.core.LoopWork;
 import belt.http.swarm.node.InfoApi;
 import belt.http.swarm.node.LocalNode;
 import belt.model.Node;
@@ -29,7 +30,7 @@ import org.slf4j.LoggerFactory;
 /// Figures of the cluster during the last hour. Every manager keeps its own, from replicated state only, so that they are
 /// there when it becomes the leader. Failures are counted as they happen, because old tasks are deleted. The monitor guards the samples and that count; it is
 /// taken after the store's lock.
-public final class ClusterTrend implements Runnable {
+public final class ClusterTrend implements LoopWork {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterTrend.class);
     private static final Duration PERIOD = Duration.ofSeconds(10);
     private static final int HOUR = 360;
@@ -42,6 +43,7 @@ public final class ClusterTrend implements Runnable {
     /// @param failed tasks that failed or were rejected since the sample before
     record Sample(Instant at, int nodes, int down, int running, int failed) {}
 
+    private final Loop loop = new Loop("trend", LOG::warn);
     private final LocalNode local;
     private final InstantSource clock;
     private final Deque<Sample> samples = new ArrayDeque<>();
@@ -60,10 +62,14 @@ public final class ClusterTrend implements Runnable {
         this.clock = clock;
     }
 
+    @Override
+    public Loop loop() {
+        return loop;
+    }
+
     /// Takes samples until the thread is interrupted.
     @Override
     public void run() {
-        var loop = new Loop("trend", LOG::warn);
         try {
             do {
                 loop.attempt(this::round);

@@ -2,6 +2,7 @@ package belt.http.swarm.monitor;
 
 import belt.core.Deadline;
 import belt.core.Loop;
+import belt.core.LoopWork;
 import belt.http.swarm.node.InfoApi;
 import belt.http.swarm.node.LocalNode;
 import belt.model.Cluster;
@@ -25,7 +26,7 @@ import org.slf4j.LoggerFactory;
 /// The latest events of the cluster, for clients that ask with `since`. Every manager keeps its own in memory. Tasks are
 /// left out: one deployment would push out everything else. The monitor guards entries and watch; it is taken after the store's
 /// lock.
-public final class EventLog implements Runnable {
+public final class EventLog implements LoopWork {
     private static final Logger LOG = LoggerFactory.getLogger(EventLog.class);
     private static final int KEPT = 1_000;
     private static final int KEPT_DECISIONS = 200;
@@ -42,6 +43,7 @@ public final class EventLog implements Runnable {
     /// An event and when it happened.
     record Entry(Instant at, ClusterEvent event) {}
 
+    private final Loop loop = new Loop("event log", LOG::warn);
     private final LocalNode local;
     private final InstantSource clock;
     private final Deque<Entry> entries = new ArrayDeque<>();
@@ -55,10 +57,14 @@ public final class EventLog implements Runnable {
         this.clock = clock;
     }
 
+    @Override
+    public Loop loop() {
+        return loop;
+    }
+
     /// Collects events until the thread is interrupted.
     @Override
     public void run() {
-        var loop = new Loop("event log", LOG::warn);
         try {
             while (true) {
                 boolean done =

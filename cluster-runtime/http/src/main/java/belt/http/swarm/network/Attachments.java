@@ -3,6 +3,7 @@ package belt.http.swarm.network;
 import belt.core.BeltException;
 import belt.core.Deadline;
 import belt.core.Loop;
+import belt.core.LoopWork;
 import belt.http.dto.AttachedContainerJson;
 import belt.http.json.Json;
 import belt.http.json.JsonBodies;
@@ -18,6 +19,7 @@ import belt.spec.ApiError;
 import belt.spec.json.JsonWriter;
 import java.io.IOException;
 import java.io.InterruptedIOException;
+import java.io.UncheckedIOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -30,6 +32,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.ReentrantLock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -38,7 +41,7 @@ import org.slf4j.LoggerFactory;
 /// a container joins, released when it is gone. An attachment's id is a key of the container, a dot, and the network's
 /// id. The key is the engine's id of the container, or the value of its label {@link #LABEL} if it joined when it was
 /// created.
-public final class Attachments implements Runnable {
+public final class Attachments implements LoopWork {
     static final String LABEL = "belt.attachment";
 
     private static final Logger LOG = LoggerFactory.getLogger(Attachments.class);
@@ -48,6 +51,7 @@ public final class Attachments implements Runnable {
     private static final String EVENTS =
             "{\"type\":[\"container\"],\"event\":[\"destroy\",\"rename\"]}";
 
+    private final Loop loop = new Loop("attachments", Duration.ofMinutes(15), LOG::warn);
     private final LeaderGate gate;
     private final LocalNode local;
     private final Engine engine;
@@ -241,30 +245,48 @@ public final class Attachments implements Runnable {
                 before.attachment());
     }
 
+    @Override
+    public Loop loop() {
+        return loop;
+    }
+
     /// Reconciles whenever the engine removes or renames a container, until the thread is interrupted.
     @Override
     public void run() {
-        var loop = new Loop("attachments", LOG::warn);
         try {
             do {
-                loop.attempt(() -> {
-                    try {
-                        follow();
-                    } catch (IOException | ApiError | BeltException e) {
-                        LOG.debug(
-                                "cannot release the addresses of removed containers now: {}",
-                                e.toString());
-                    }
-                });
+                try {
+                    follow();
+                } catch (IOException | UncheckedIOException | ApiError | BeltException e) {
+                    LOG.debug(
+                            "cannot release the addresses of removed containers now: {}",
+                            e.toString());
+                }
             } while (Deadline.in(AGAIN).pause(AGAIN));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }
 
+    /// @throws IOException if it failed, so that it is repeated without another event
+    private void round() throws IOException, InterruptedException {
+        var failure = new AtomicReference<>("");
+        boolean ran =
+                loop.attempt(() -> {
+                    try {
+                        reconcile();
+                    } catch (IOException | ApiError | BeltException e) { // no engine or no leader
+                        failure.set(e.toString());
+                    }
+                });
+        if (!ran || !"".equals(failure.get())) {
+            throw new IOException("the round failed: " + failure.get());
+        }
+    }
+
     private void follow() throws IOException, InterruptedException {
         long since = Instant.now().getEpochSecond();
-        reconcile();
+        round();
         engine.lines(
                 "/events?since="
                         + since
@@ -272,7 +294,7 @@ public final class Attachments implements Runnable {
                         + URLEncoder.encode(EVENTS, StandardCharsets.UTF_8),
                 _ -> {
                     try {
-                        reconcile();
+                        round();
                     } catch (InterruptedException e) {
                         Thread.currentThread().interrupt();
                         throw new InterruptedIOException("interrupted");
