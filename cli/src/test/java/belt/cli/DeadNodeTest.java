@@ -2,6 +2,7 @@ package belt.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import belt.cli.hosts.ChangeGate;
 import belt.daemon.testkit.Await;
 import belt.daemon.testkit.FakeTask;
 import belt.daemon.testkit.FakeTasks;
@@ -12,6 +13,7 @@ import belt.model.VolumeIdentity;
 import belt.model.backup.BackupEvent;
 import belt.model.backup.BackupScope;
 import belt.model.backup.BackupStatus;
+import belt.model.backup.PowerOff;
 import belt.model.backup.RepositoryRequest;
 import belt.model.backup.VolumeSnapshot;
 import belt.store.Action;
@@ -121,6 +123,18 @@ class DeadNodeTest {
                 .doesNotContain("stays");
         assertThat(cluster.belt(10, replace + " --assume-off").err)
                 .contains("writes to shop_data after");
+
+        ChangeGate gate = cluster.hosts().gate();
+        gate.reset();
+        gate.at(
+                new ChangeGate.Change("node4: stop", 1),
+                () -> {
+                    throw new IllegalStateException("the provider drops this request");
+                });
+        assertThat(cluster.belt(10, accepted + " --assume-off").err)
+                .contains("volume.not-off", "forcing it off failed");
+        assertThat(cluster.api().resources().list(PowerOff.KIND, cluster.node("node4").id()))
+                .isEmpty();
 
         FakeTasks tasks = cluster.hosts().nodes().tasks();
         FakeTasks.Rule broken =

@@ -80,7 +80,7 @@ public record NodeRecovery(
                     .withDetail(
                             responds
                                     ? "repair the node to keep all of its data, or force the machine off"
-                                    : "force the machine off; if its host has failed and the provider cannot stop it, pass --assume-off")
+                                    : "force the machine off; if its host has failed and the stop does not finish, pass --assume-off")
                     .withRemedy("belt machine kill " + machine.orElseThrow().name());
         }
         if (state != PowerCheck.Power.OFF && !plan.assumeOff()) {
@@ -95,10 +95,23 @@ public record NodeRecovery(
         return Optional.empty();
     }
 
-    /// The operator has stated that the machine is dead, so a provider that cannot stop it does not prevent the restore.
+    /// The operator has stated that the machine is dead, so a stop that the provider has accepted need not finish.
     private void forceOff(Machine machine) throws InterruptedException {
+        PowerCheck.Power state;
         try {
-            if (power.forceOff(machine) != PowerCheck.Power.OFF) {
+            state = power.forceOff(machine);
+        } catch (BeltException e) {
+            throw new BeltException.Refused(
+                            VolumeProblem.NOT_OFF,
+                            "machine "
+                                    + machine.name()
+                                    + " is running, and forcing it off failed: "
+                                    + e.getMessage())
+                    .withDetail("nothing was restored; stop or delete the machine at its provider")
+                    .withRemedy("belt machine kill " + machine.name());
+        }
+        try {
+            if (state != PowerCheck.Power.OFF) {
                 polling.require(
                         machine.name() + " is off",
                         CoreProblem.DEADLINE,
