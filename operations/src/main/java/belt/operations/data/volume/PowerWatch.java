@@ -15,10 +15,10 @@ import belt.operations.data.volume.PowerCheck.Power;
 import belt.provider.Machine;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
 /// The autoscaler's part of automatic recovery: it confirms that dead nodes are off, forces them off when the leader asks for it, and tests
@@ -35,7 +35,8 @@ public final class PowerWatch {
     private static final Duration TRIAL_INTERVAL = Duration.ofMinutes(4);
 
     private final PowerCheck power;
-    private final Map<String, Deadline> nextAttempt = new HashMap<>();
+    private final Map<String, Deadline> nextAttempt = new ConcurrentHashMap<>();
+    private final NodeThreads dead = new NodeThreads();
     private Set<String> tried = Set.of();
     private Deadline nextTrial = Deadline.in(TRIAL_INTERVAL);
 
@@ -51,7 +52,7 @@ public final class PowerWatch {
 
     /// Runs until the thread is interrupted.
     public void watch() {
-        try {
+        try (dead) {
             while (true) {
                 Duration pause = INTERVAL;
                 try {
@@ -93,16 +94,10 @@ public final class PowerWatch {
                 if (trial && (machine == null || power.ask(machine) != Power.ON)) {
                     unknown.add(node.id());
                 }
-            } else if (machine != null && power.findConfirmation(node).isEmpty()) {
+            } else if (machine != null
+                    && power.findConfirmation(node).isEmpty()
+                    && dead.start(node.id(), () -> checkDead(manager, node, machine))) {
                 queries++;
-                Power state = power.ask(machine);
-                if (state == Power.ON || state == Power.UNLISTED) {
-                    state = fence(manager, node, machine, state);
-                }
-                if (state == Power.OFF) {
-                    power.confirm(node);
-                    power.out().say("the provider confirms that " + node.hostname() + " is off");
-                }
             }
         }
         if (trial) {
@@ -112,6 +107,23 @@ public final class PowerWatch {
             nextTrial = Deadline.in(TRIAL_INTERVAL);
         }
         return PAUSE_PER_QUERY.multipliedBy(queries);
+    }
+
+    private void checkDead(ClusterClient manager, NodeSummary node, Machine machine) {
+        try {
+            Power state = power.ask(machine);
+            if (state == Power.ON || state == Power.UNLISTED) {
+                state = fence(manager, node, machine, state);
+            }
+            if (state == Power.OFF) {
+                power.confirm(node);
+                power.out().say("the provider confirms that " + node.hostname() + " is off");
+            }
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        } catch (RuntimeException e) { // outermost frame of this thread
+            power.out().warnOnce("checking " + node.hostname() + " failed: " + e.getMessage());
+        }
     }
 
     /// Carries out the leader's request, if there is one.
