@@ -2,12 +2,16 @@ package belt.operations.data.backup;
 
 import belt.core.AtomicFile;
 import belt.core.BeltException;
+import belt.core.ByteSize;
 import belt.core.Bytes;
 import belt.core.FileFailure;
+import belt.core.LimitedInput;
 import belt.core.Secret;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.SequenceInputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,6 +32,7 @@ public final class BackupFile {
     private static final int FORMAT = 1;
     private static final String FIRST = "belt-backup ";
     private static final int MAX_HEAD = 4096;
+    private static final int MAX_BYTES = 1 << 30;
 
     /// The field with the length of the operators' folder. That follows the state's gzip stream.
     private static final String FOLDER = "folder";
@@ -118,9 +123,8 @@ public final class BackupFile {
     ///
     /// @throws BeltException.InvalidInput if it is no backup, or a damaged one
     public static BackupFile read(Path file) {
-        byte[] all;
-        try {
-            all = Files.readAllBytes(file);
+        try (var in = Files.newInputStream(file)) {
+            return read(file, in);
         } catch (IOException e) {
             throw new BeltException.InvalidInput(
                             BackupProblem.FILE,
@@ -128,13 +132,18 @@ public final class BackupFile {
                             e)
                     .withRemedy("specify a file created by belt cluster backup");
         }
-        String start =
-                new String(all, 0, Math.min(all.length, MAX_HEAD), StandardCharsets.ISO_8859_1);
+    }
+
+    /// Reads the rest only if the head is that of a backup.
+    private static BackupFile read(Path file, InputStream source) throws IOException {
+        byte[] first = source.readNBytes(MAX_HEAD);
+        String start = new String(first, StandardCharsets.ISO_8859_1);
+        var in = new SequenceInputStream(new ByteArrayInputStream(first), source);
         int end = start.indexOf("\n\n");
         if (!start.startsWith(FIRST) || end < 0) {
             throw unreadable(file, "it is not a cluster backup");
         }
-        byte[] head = Arrays.copyOf(all, end + 2);
+        byte[] head = in.readNBytes(end + 2);
         String[] lines = new String(head, StandardCharsets.UTF_8).split("\n");
         if (!lines[0].equals(FIRST + FORMAT)) {
             throw new BeltException.InvalidInput(
@@ -152,12 +161,15 @@ public final class BackupFile {
                 fields.put(lines[i].substring(0, colon), lines[i].substring(colon + 2));
             }
         }
+        if (Files.size(file) > MAX_BYTES) {
+            throw unreadable(file, "it is larger than the limit of " + new ByteSize(MAX_BYTES));
+        }
         return new BackupFile(
                 file,
                 summary(file, fields),
                 fields,
                 head,
-                Arrays.copyOfRange(all, end + 2, all.length));
+                LimitedInput.read(file.toString(), in, MAX_BYTES));
     }
 
     private static Summary summary(Path file, Map<String, String> fields) {

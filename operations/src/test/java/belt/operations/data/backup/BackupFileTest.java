@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import belt.core.BeltException;
 import belt.core.Bytes;
 import belt.core.Secret;
+import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -72,5 +73,18 @@ class BackupFileTest {
         BackupFile backup = BackupFile.read(file);
         assertThat(backup.summary()).isEqualTo(SUMMARY);
         assertThat(backup.state(PASSPHRASE)).isEqualTo(STATE);
+    }
+
+    @Test
+    void aHugeFileIsRefusedUnread() throws Exception {
+        Path file = folder.resolve("huge");
+        try (var sparse = new RandomAccessFile(file.toFile(), "rw")) {
+            sparse.setLength(3L << 30);
+            assertThatThrownBy(() -> BackupFile.read(file))
+                    .hasMessageContaining("not a cluster backup");
+            sparse.writeBytes("belt-backup 1\n\n");
+            assertThatThrownBy(() -> BackupFile.read(file))
+                    .hasMessageContaining("larger than the limit");
+        }
     }
 }
