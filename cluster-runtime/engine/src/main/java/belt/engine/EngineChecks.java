@@ -1,6 +1,7 @@
 package belt.engine;
 
 import belt.core.BeltException;
+import belt.model.NodeCondition;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -33,7 +34,7 @@ public final class EngineChecks {
 
     EngineChecks(EngineApi api) {
         this.api = api;
-        this.trial = new ExitContainer(api, "belt-start-trial", Map.of());
+        this.trial = new ExitContainer(api, NodeCondition.START_TRIAL, Map.of());
     }
 
     /// Sends the request that creates or starts a container.

@@ -10,6 +10,9 @@ import java.util.stream.Stream;
 /// @param cause what the node saw, with the path, address or error; cut to one short line
 /// @param since by the node's clock
 public record NodeCondition(Kind kind, String cause, Instant since) {
+    /// The container and image with which a node tests whether it can start tasks.
+    public static final String START_TRIAL = "belt-start-trial";
+
     private static final int MAX_CAUSE = 240;
 
     /// Stored by position: add new kinds at the end.

@@ -175,12 +175,17 @@ public final class EventsApi {
     /// Sends the same request to the engine.
     private void copyEngine(Exchange exchange, Engine.Line out) {
         var networks = new NetworkEvents(clusterIds);
+        var trial = new TrialEvents();
         try {
             String query = networks.query(exchange);
             engine.lines(
                     new EngineForClient(engine, exchange)
                             .versioned(query.isEmpty() ? "/events" : "/events?" + query),
-                    line -> out.accept(networks.translated(line)));
+                    line -> {
+                        if (!trial.includes(line)) {
+                            out.accept(networks.translated(line));
+                        }
+                    });
         } catch (IOException | ApiError e) {
             // without an engine, or once it stops, only the cluster's events are sent
         }
