@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import belt.agent.usage.CgroupUsage;
 import belt.agent.usage.DiskMeter;
 import belt.agent.usage.MachineMeter;
+import belt.cli.fake.CountingRelay;
 import belt.cli.fake.ServedCluster;
 import belt.daemon.testkit.Await;
 import belt.daemon.testkit.FakeMachine;
@@ -13,9 +14,6 @@ import belt.daemon.testkit.FakeTasks;
 import belt.daemon.testkit.TestCluster;
 import belt.model.NodeCondition;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
-import java.net.Socket;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -294,9 +292,9 @@ class DashboardBrowserIT {
         belt("service create -d --name web hello");
         cluster.awaitRunning("web", 1);
         URI address = dashboard("first");
-        var tunnel = new Tunnel(address.getPort());
+        var tunnel = new CountingRelay("127.0.0.1", address.getPort());
         opened.add(tunnel);
-        String forwarded = "http://127.0.0.1:" + tunnel.server.getLocalPort() + "/";
+        String forwarded = "http://127.0.0.1:" + tunnel.port() + "/";
         browser.open(forwarded + "?" + address.getQuery());
         browser.open(dashboard("second").toString());
         browser.open(forwarded);
@@ -312,14 +310,14 @@ class DashboardBrowserIT {
         browser.await("#events", "update completed");
         awaitLive();
 
-        tunnel.running = new CompletableFuture<>();
+        tunnel.suspend();
         awaitStale("belt dashboard is not responding");
         screenshots("stale");
-        tunnel.running.complete(null);
+        tunnel.resume();
         awaitLive();
 
         overviews = new CompletableFuture<>();
-        awaitStale("the managers are not responding");
+        awaitStale("the managers are slow to respond");
         overviews.complete(null);
         awaitLive();
 
@@ -340,47 +338,5 @@ class DashboardBrowserIT {
         assertThat(Duration.ofNanos(System.nanoTime() - began)).isLessThan(Duration.ofSeconds(12));
         assertThat(browser.value(GREEN)).isEqualTo("0");
         assertThat(browser.text("body")).doesNotContain("No problems found");
-    }
-
-    /// Forwards another port to a dashboard. To the browser, holding its bytes looks like a suspended process and closing it like a killed one.
-    private static final class Tunnel implements AutoCloseable {
-        final ServerSocket server = new ServerSocket(0, 0, InetAddress.getLoopbackAddress());
-        volatile CompletableFuture<Void> running = CompletableFuture.completedFuture(null);
-
-        Tunnel(int port) throws IOException {
-            Thread.ofVirtual()
-                    .start(() -> {
-                        try {
-                            while (true) {
-                                Socket client = server.accept();
-                                var target = new Socket(InetAddress.getLoopbackAddress(), port);
-                                Thread.ofVirtual().start(() -> copy(client, target));
-                                Thread.ofVirtual().start(() -> copy(target, client));
-                            }
-                        } catch (IOException _) {
-                            // closed
-                        }
-                    });
-        }
-
-        private void copy(Socket from, Socket to) {
-            try (from;
-                    to) {
-                var buffer = new byte[8192];
-                for (int read;
-                        (read = from.getInputStream().read(buffer)) >= 0 && !server.isClosed(); ) {
-                    running.join();
-                    to.getOutputStream().write(buffer, 0, read);
-                }
-            } catch (IOException _) {
-                // the other direction has ended
-            }
-        }
-
-        @Override
-        public void close() throws IOException {
-            server.close();
-            running.complete(null);
-        }
     }
 }

@@ -51,7 +51,7 @@ const matching = (entries, text) => wanted() ? entries.filter(entry => text(entr
 function staleReason() {
   if (failure) return failure;
   if (Date.now() - received > MAX_SILENCE) return 'belt dashboard is not responding';
-  return board.outage ? 'the managers are not responding' : '';
+  return board.outage ? board.problems[0].what : '';
 }
 
 let shownReason = '';

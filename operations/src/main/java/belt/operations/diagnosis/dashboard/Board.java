@@ -23,6 +23,9 @@ public record Board(
         List<Event> events,
         @Nullable Diagnosis diagnosis,
         String outage) {
+    /// The outage while a request is late but has not failed.
+    static final String LATE = "the last request has not been answered yet";
+
     public Board {
         events = List.copyOf(events);
     }

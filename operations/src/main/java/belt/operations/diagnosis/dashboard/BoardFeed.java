@@ -41,7 +41,7 @@ public final class BoardFeed implements AutoCloseable {
     private static final Duration PERIOD_OF_MANY = Duration.ofSeconds(5);
     private static final int MANY = 1_000;
 
-    /// A manager that hangs or is cut off sends no error, so an overview that is this late counts as an outage.
+    /// A manager that hangs or is cut off sends no error, so the board is stale once an overview is this late.
     private static final Duration OVERDUE = Duration.ofSeconds(4);
 
     private static final Duration BETWEEN_EXAMINATIONS = Duration.ofSeconds(20);
@@ -172,7 +172,7 @@ public final class BoardFeed implements AutoCloseable {
         try {
             if (outage.isEmpty()
                     && clock.instant().isAfter(at.plus(period(overview)).plus(OVERDUE))) {
-                change(() -> outage = "the last request has not been answered");
+                change(() -> outage = Board.LATE);
             }
             return new Board(
                     cluster.name(), revision, at, overview, List.copyOf(events), diagnosis, outage);

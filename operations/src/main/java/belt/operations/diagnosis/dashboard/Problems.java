@@ -32,7 +32,9 @@ record Problems(Board board) {
             all.add(
                     new Problem(
                             true,
-                            "the managers are not responding",
+                            board.outage().equals(Board.LATE)
+                                    ? "the managers are slow to respond"
+                                    : "the managers are not responding",
                             board.outage(),
                             "belt doctor",
                             List.of()));
