@@ -110,8 +110,13 @@ final class StoreMachine extends BaseStateMachine {
     /// Loads a snapshot that was installed from the leader.
     @Override
     public void reinitialize() throws IOException {
-        storage.loadLatestSnapshot();
-        loadLatest();
+        snapshotting = true;
+        try {
+            storage.loadLatestSnapshot();
+            loadLatest();
+        } finally {
+            snapshotting = false;
+        }
         if (getLifeCycleState() == LifeCycle.State.PAUSED) {
             getLifeCycle().transition(LifeCycle.State.STARTING);
             getLifeCycle().transition(LifeCycle.State.RUNNING);

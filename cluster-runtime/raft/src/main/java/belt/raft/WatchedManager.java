@@ -52,18 +52,22 @@ record WatchedManager(
                 voters > 1 ? followers(info) : Map.of());
     }
 
-    /// Ratis lists indexes and followers in the same order.
+    /// Ratis lists indexes and followers in the same order. One that needs entries which the log no longer has is left out: it
+    /// stores none while it receives a snapshot, however good its disk is.
     private Map<NodeId, Long> followers(DivisionInfo info) {
         long[] stored = info.getFollowerMatchIndices();
-        if (stored == null) {
+        long[] next = info.getFollowerNextIndices();
+        if (stored == null || next == null || next.length != stored.length) {
             return Map.of();
         }
         List<ServerRpcProto> all = info.getRoleInfoProto().getLeaderInfo().getFollowerInfoList();
+        long first = division.getRaftLog().getStartIndex();
         var found = new HashMap<NodeId, Long>();
         for (int i = 0; all.size() == stored.length && i < stored.length; i++) {
             var peer = RaftPeerId.valueOf(all.get(i).getId().getId());
             var id = new NodeId(peer.toString());
             if (division.getRaftConf().getPeer(peer) != null
+                    && next[i] >= first
                     && detector.isReachable(
                             id, Duration.ofMillis(all.get(i).getLastRpcElapsedTimeMs()))) {
                 found.put(id, stored[i]);

@@ -52,7 +52,7 @@ public final class StalledLeader implements AutoCloseable {
     /// @param flushed the last entry on the disk
     public record Log(long appended, long flushed, long committed, long applied) {}
 
-    /// @param snapshotting whether a snapshot is being written, during which nothing is applied
+    /// @param snapshotting whether a snapshot is being written or loaded, during which nothing is applied
     /// @param voters the size of the group
     /// @param followers the voters that answer this leader, each with the last entry on its disk
     public record Position(
