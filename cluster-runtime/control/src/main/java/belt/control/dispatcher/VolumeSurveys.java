@@ -23,6 +23,8 @@ public final class VolumeSurveys {
     /// For one request. A client that repeats its survey still gets the answers that come later.
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
+    private static final Duration OWN_TIMEOUT = Duration.ofMinutes(1);
+
     /// How long an open question is kept after its last request.
     private static final Duration RETENTION = Duration.ofMinutes(2);
 
@@ -53,9 +55,9 @@ public final class VolumeSurveys {
         }
     }
 
-    /// A survey of one request.
+    /// A survey of the leader itself, which keeps no client waiting.
     public Map<NodeId, NodeVolumes> ask(Set<NodeId> nodes) throws InterruptedException {
-        return ask(nodes, ThreadLocalRandom.current().nextLong(Long.MAX_VALUE));
+        return ask(nodes, ThreadLocalRandom.current().nextLong(Long.MAX_VALUE), OWN_TIMEOUT);
     }
 
     /// Omits the nodes that are disconnected, too old or have not answered yet.

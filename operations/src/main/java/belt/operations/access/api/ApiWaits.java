@@ -35,6 +35,10 @@ public final class ApiWaits {
 
     /// How long one of many nodes may take for a trivial request: 10 s with the default `--timeout`, and more with a longer one.
     Duration prompt() {
+        return prompt(timeout);
+    }
+
+    static Duration prompt(Duration timeout) {
         return Duration.ofSeconds(
                 Math.clamp(timeout.toMinutes(), MIN_TIMEOUT.toSeconds(), STANDSTILL.toSeconds()));
     }

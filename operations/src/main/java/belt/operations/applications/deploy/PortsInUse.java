@@ -12,24 +12,21 @@ import belt.model.PublishMode;
 import belt.model.ServiceSpec;
 import belt.model.VolumeWriters;
 import belt.model.route.ProxyLabels;
+import belt.operations.access.api.VolumeSurvey;
 import belt.operations.applications.stack.PossibleNodes;
 import belt.operations.applications.stack.StackPlan;
 import belt.operations.applications.stack.StackProblem;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
-import java.util.stream.Gatherers;
 
 /// Refuses to publish a port that another program uses on a node. The node would leave the port to that program.
 public final class PortsInUse {
-    private static final int BATCH_SIZE = 100;
-
     /// A port that a service needs.
     ///
     /// @param address empty for all addresses
@@ -62,12 +59,10 @@ public final class PortsInUse {
                 manager.nodes().list().stream()
                         .filter(node -> node.ready() && node.knowsVolumes())
                         .toList();
-        var answers = new HashMap<String, NodeVolumes>();
+        Map<String, NodeVolumes> answers;
         try {
-            nodes.stream()
-                    .map(NodeSummary::id)
-                    .gather(Gatherers.windowFixed(BATCH_SIZE))
-                    .forEach(batch -> answers.putAll(manager.volumes().survey(batch)));
+            answers =
+                    VolumeSurvey.bestEffort(manager, nodes.stream().map(NodeSummary::id).toList());
         } catch (BeltException.MissingCredentials _) {
             return;
         }

@@ -12,6 +12,7 @@ import belt.model.ServiceSpec;
 import belt.model.ServiceVolumes;
 import belt.model.VolumeWriter;
 import belt.model.VolumeWriters;
+import belt.operations.access.api.VolumeSurvey;
 import belt.operations.workspace.invocation.Reporter;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -169,7 +170,7 @@ public record ForeignWriters(ClusterClient manager, Reporter out) {
     /// A node that does not answer still applies the rule itself.
     private Map<String, NodeVolumes> survey(Set<String> nodes) {
         try {
-            return nodes.isEmpty() ? Map.of() : manager.volumes().survey(List.copyOf(nodes));
+            return VolumeSurvey.bestEffort(manager, List.copyOf(nodes));
         } catch (BeltException.MissingCredentials e) {
             out.detail("cannot check for other containers on the volumes: " + e.getMessage());
             return Map.of();
