@@ -15,6 +15,7 @@
     <dependency><groupId>belt</groupId><artifactId>belt-provider-spi</artifactId></dependency>
     <dependency><groupId>belt</groupId><artifactId>belt-net</artifactId></dependency>
     <dependency><groupId>belt</groupId><artifactId>belt-linux</artifactId></dependency>
+    <dependency><groupId>dnsjava</groupId><artifactId>dnsjava</artifactId></dependency>
     <dependency><groupId>belt</groupId><artifactId>belt-provider-spi</artifactId><type>test-jar</type><scope>test</scope></dependency>
   </dependencies>
 

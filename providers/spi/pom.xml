@@ -13,6 +13,7 @@
 
   <dependencies>
     <dependency><groupId>belt</groupId><artifactId>belt-core</artifactId></dependency>
+    <dependency><groupId>belt</groupId><artifactId>belt-net</artifactId></dependency>
     <dependency><groupId>belt</groupId><artifactId>belt-core</artifactId><type>test-jar</type><scope>test</scope></dependency>
   </dependencies>
 

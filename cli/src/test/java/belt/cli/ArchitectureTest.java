@@ -66,7 +66,7 @@ class ArchitectureTest extends ArchitectureContract {
                                     "belt.provider",
                                     "belt.provider.net..",
                                     "belt.linux..",
-                                    "belt.net..")),
+                                    "belt.net..", "org.xbill.DNS..")),
                     Map.entry(
                             "belt.provider.generic..",
                             List.of("belt.provider", "belt.provider.sshconfig..")),
@@ -76,19 +76,19 @@ class ArchitectureTest extends ArchitectureContract {
                                     "belt.provider",
                                     "belt.provider.limit..",
                                     "belt.provider.net..",
-                                    "software.amazon.awssdk..")),
+                                    "belt.net..", "software.amazon.awssdk..")),
                     Map.entry(
                             "belt.provider.digitalocean..",
                             List.of(
                                     "belt.provider",
                                     "belt.provider.limit..",
                                     "belt.provider.net..",
-                                    "com.myjeeva..",
+                                    "belt.net..", "com.myjeeva..",
                                     "org.apache.http..",
                                     "com.google.gson..")),
                     Map.entry(
                             "belt.provider.hetzner..",
-                            List.of("belt.provider", "belt.provider.net..")),
+                            List.of("belt.provider", "belt.provider.net..", "belt.net..")),
                     Map.entry(
                             "belt.provider.exec..",
                             List.of("belt.provider", "belt.provider.selftest..")),
@@ -98,7 +98,7 @@ class ArchitectureTest extends ArchitectureContract {
                                     "belt.provider",
                                     "belt.pki..",
                                     "belt.templates..",
-                                    "com.jcraft.jsch..")),
+                                    "belt.net..", "com.jcraft.jsch..")),
                     Map.entry(
                             "belt.playbooks..",
                             List.of(
@@ -106,7 +106,7 @@ class ArchitectureTest extends ArchitectureContract {
                                     "belt.provider",
                                     "belt.pki..",
                                     "belt.templates..",
-                                    "com.github.difflib..")),
+                                    "com.github.difflib..", "org.apache.commons.codec..")),
                     Map.entry(
                             "belt.gateway..",
                             List.of("belt.http..", "belt.client..", "belt.spec..")),

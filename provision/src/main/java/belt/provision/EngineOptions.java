@@ -2,7 +2,7 @@ package belt.provision;
 
 import belt.core.Secret;
 import belt.core.json.Json;
-import belt.provision.system.Proxy;
+import belt.net.ProxyVariables;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
 /// @param settings entries for `daemon.json`
 /// @param proxy for its images, and for the machine's packages
 /// @param declared whether they come from a cluster file, and so replace the options that it declared before
-public record EngineOptions(Map<String, Object> settings, Proxy proxy, boolean declared) {
-    public static final EngineOptions NONE = new EngineOptions(Map.of(), Proxy.NONE);
+public record EngineOptions(Map<String, Object> settings, ProxyVariables proxy, boolean declared) {
+    public static final EngineOptions NONE = new EngineOptions(Map.of(), ProxyVariables.NONE);
 
     /// The engine does not reconfigure its default bridge if it starts while containers are running.
     private static final List<String> BRIDGE_SETTINGS =
@@ -37,7 +37,7 @@ public record EngineOptions(Map<String, Object> settings, Proxy proxy, boolean d
         settings = new LinkedHashMap<>(settings);
     }
 
-    public EngineOptions(Map<String, Object> settings, Proxy proxy) {
+    public EngineOptions(Map<String, Object> settings, ProxyVariables proxy) {
         this(settings, proxy, false);
     }
 
@@ -63,7 +63,7 @@ public record EngineOptions(Map<String, Object> settings, Proxy proxy, boolean d
             stored.forEach((key, value) ->
                     variables.put(String.valueOf(key), Secret.of(String.valueOf(value))));
         }
-        return new EngineOptions(settings, new Proxy(variables), true);
+        return new EngineOptions(settings, new ProxyVariables(variables), true);
     }
 
     /// The stored form of declared options, whose proxy has no password: JSON with sorted keys, or empty if there are none.

@@ -9,7 +9,7 @@ import belt.provision.step.Step.Action;
 import belt.provision.system.Distribution;
 import belt.provision.system.NodePaths;
 import belt.provision.system.PackageManager;
-import belt.provision.system.Proxy;
+import belt.net.ProxyVariables;
 import belt.provision.system.SystemRelease;
 import belt.templates.NodeFile;
 import belt.templates.NodeFileRenderer;
@@ -106,7 +106,7 @@ final class EnginePlanner {
             needsRestart = false;
             warnings.add(
                     "belt does not manage this engine: restart it yourself"
-                            + (hasProxy ? ", with the variables of " + Proxy.FILE : ""));
+                            + (hasProxy ? ", with the variables of " + ProxyVariables.FILE : ""));
         }
         if (!facts.engine().installed()) {
             install(files, steps, renderer);
@@ -161,28 +161,28 @@ final class EnginePlanner {
         }
         needsRestart =
                 given || declaresOthers() || facts.files().containsKey(NodePaths.ENGINE_OPTIONS);
-        hasProxy = facts.files().containsKey(Proxy.FILE);
+        hasProxy = facts.files().containsKey(ProxyVariables.FILE);
         boolean withdrawn =
                 options.declared()
                         && !options.proxy().isSet()
                         && EngineSettings.lastDeclared(facts).proxy().isSet();
         if (withdrawn) {
-            steps.add(new Step.Remove(List.of(Proxy.FILE)));
+            steps.add(new Step.Remove(List.of(ProxyVariables.FILE)));
             hasProxy = false;
         }
-        Proxy proxy =
+        ProxyVariables proxy =
                 options.proxy().isSet() || hasProxy || facts.engine().installed() && !withdrawn
                         ? options.proxy()
-                        : Proxy.parse(facts.content(Proxy.SYSTEM_FILE).orElse(""));
+                        : ProxyVariables.parse(facts.content(ProxyVariables.SYSTEM_FILE).orElse(""));
         if (proxy.isSet()) {
-            steps.add(new Step.WriteSecret(Proxy.FILE, proxy.text(), 0600));
+            steps.add(new Step.WriteSecret(ProxyVariables.FILE, proxy.text(), 0600));
             hasProxy = true;
         }
         if (hasProxy && systemd) {
             folders.make(NodePaths.ENGINE_UNIT_DIR, 0755);
             files.write(
                     NodePaths.ENGINE_UNIT_PROXY,
-                    renderer.render(new NodeFile.EngineProxy(Proxy.FILE)),
+                    renderer.render(new NodeFile.EngineProxy(ProxyVariables.FILE)),
                     0644);
         }
     }
@@ -252,7 +252,7 @@ final class EnginePlanner {
                 service(
                         hasProxy
                                 ? "sh -ac '[ ! -e %1$s ] || . %1$s; exec %2$s'"
-                                        .formatted(Proxy.FILE, command)
+                                        .formatted(ProxyVariables.FILE, command)
                                 : command));
     }
 

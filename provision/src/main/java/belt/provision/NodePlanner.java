@@ -16,7 +16,7 @@ import belt.provision.step.Step.Action;
 import belt.provision.system.Glibc;
 import belt.provision.system.NodePaths;
 import belt.provision.system.PackageManager;
-import belt.provision.system.Proxy;
+import belt.net.ProxyVariables;
 import belt.provision.system.SystemRelease;
 import belt.templates.NodeFile;
 import belt.templates.NodeFileRenderer;
@@ -66,7 +66,7 @@ final class NodePlanner {
                                     NodePaths.ENGINE_CONFIG_NEXT,
                                     NodePaths.ENGINE_UNIT_DIR,
                                     NodePaths.ENGINE_UNIT_PROXY,
-                                    Proxy.FILE,
+                                    ProxyVariables.FILE,
                                     NodePaths.ENGINE_DIR),
                             NodePaths.TAR.stream())
                     .toList();
@@ -120,7 +120,7 @@ final class NodePlanner {
                         NodePaths.ENGINE_CONFIG,
                         NodePaths.ENGINE_OPTIONS,
                         NodePaths.ENGINE_DECLARED,
-                        Proxy.SYSTEM_FILE,
+                        ProxyVariables.SYSTEM_FILE,
                         NodePaths.TLS_CA,
                         NodePaths.TLS_SERVER,
                         NodePaths.SYSCTL,

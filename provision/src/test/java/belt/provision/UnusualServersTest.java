@@ -11,7 +11,7 @@ import belt.provision.problem.ProvisionProblem;
 import belt.provision.step.NodeBundle;
 import belt.provision.step.Step;
 import belt.provision.system.NodePaths;
-import belt.provision.system.Proxy;
+import belt.net.ProxyVariables;
 import belt.templates.NodeFileRenderer;
 import java.nio.file.Path;
 import java.util.List;
@@ -86,7 +86,7 @@ class UnusualServersTest {
 
     @Test
     void refusesAnOptionThatTheServerHasOtherwise() {
-        options = new EngineOptions(Map.of("mtu", 1400L), Proxy.NONE);
+        options = new EngineOptions(Map.of("mtu", 1400L), ProxyVariables.NONE);
         facts.file(NodePaths.ENGINE_CONFIG, "{\"mtu\": 1400}", 0644);
         assertThat(written(NodePaths.ENGINE_CONFIG_NEXT)).contains("\"mtu\": 1400");
         facts.file(NodePaths.ENGINE_CONFIG, "{\"mtu\": 1500}", 0644);
@@ -110,11 +110,11 @@ class UnusualServersTest {
 
     @Test
     void givesTheMachinesProxyOnlyToAnEngineThatItInstalls() {
-        facts.file(Proxy.SYSTEM_FILE, "PATH=/bin\nexport HTTP_PROXY=\"http://p:1\"\n", 0644);
+        facts.file(ProxyVariables.SYSTEM_FILE, "PATH=/bin\nexport HTTP_PROXY=\"http://p:1\"\n", 0644);
         assertThat(plan().plan().steps())
                 .contains(
                         new Step.WriteSecret(
-                                Proxy.FILE,
+                                ProxyVariables.FILE,
                                 Secret.of("http_proxy='http://p:1'\nHTTP_PROXY='http://p:1'\n"),
                                 0600));
         facts.engine(true, false, true);

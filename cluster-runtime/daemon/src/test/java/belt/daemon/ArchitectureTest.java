@@ -64,7 +64,7 @@ class ArchitectureTest extends ArchitectureContract {
                                     STATE,
                                     "belt.net..",
                                     "belt.spec..",
-                                    "org.eclipse.jetty..",
+                                    "org.eclipse.jetty..", "org.apache.hc.core5..",
                                     "com.fasterxml.jackson..",
                                     "belt.pki..")));
 

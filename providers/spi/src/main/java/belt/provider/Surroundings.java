@@ -1,5 +1,10 @@
 package belt.provider;
 
+import java.util.Locale;
+import java.net.URI;
+import belt.net.ProxyVariables;
+import belt.net.ProxyChoice;
+import belt.core.BeltException;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.Map;
@@ -21,5 +26,23 @@ public record Surroundings(
     /// An environment variable; empty if it is unset or empty.
     public Optional<String> variable(String name) {
         return Optional.ofNullable(environment.get(name)).filter(value -> !value.isEmpty());
+    }
+
+    /// The proxy that the environment names for a URL; empty for a direct connection.
+    ///
+    /// @throws BeltException.InvalidInput for a variable that is not an http URL, naming the variable and not its
+    ///     value, which may hold a password
+    public Optional<ProxyChoice> findProxy(URI target) {
+        ProxyVariables proxies = ProxyVariables.of(environment);
+        Optional<String> unusable = proxies.findName(target).filter(proxies.unusable()::contains);
+        if (unusable.isPresent()) {
+            String name = unusable.get();
+            throw new BeltException.InvalidInput(
+                            ProviderProblem.PROXY,
+                            "the proxy in %s cannot be used"
+                                    .formatted(variable(name).isPresent() ? name : name.toUpperCase(Locale.ROOT)))
+                    .withDetail("expected an http URL, such as http://proxy.example.com:3128");
+        }
+        return proxies.find(target);
     }
 }

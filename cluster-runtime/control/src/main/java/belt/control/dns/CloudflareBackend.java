@@ -1,6 +1,6 @@
 package belt.control.dns;
 
-import belt.control.https.acme.OutboundProxy;
+import belt.net.ProxyVariables;
 import belt.core.Durations;
 import belt.core.Secret;
 import belt.core.json.Json;
@@ -45,8 +45,7 @@ final class CloudflareBackend implements DnsBackend {
         this.token = token;
         HttpClient.Builder builder = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1);
         if (url.startsWith("https:")) {
-            OutboundProxy.find(OutboundProxy.FILE, URI.create(url).getHost())
-                    .ifPresent(proxy -> builder.proxy(ProxySelector.of(proxy)));
+            builder.proxy(ProxyVariables.ofNode().selector());
         }
         this.client = builder.build();
     }

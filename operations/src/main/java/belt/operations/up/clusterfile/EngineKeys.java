@@ -4,7 +4,7 @@ import belt.core.Secret;
 import belt.core.yaml.YamlNode;
 import belt.core.yaml.YamlProblem;
 import belt.provision.EngineOptions;
-import belt.provision.system.Proxy;
+import belt.net.ProxyVariables;
 import java.util.List;
 import java.util.Locale;
 import java.util.TreeMap;
@@ -55,7 +55,7 @@ final class EngineKeys {
             }
         });
         settings.values().removeIf(List.of()::equals);
-        return new EngineOptions(settings, new Proxy(variables), true);
+        return new EngineOptions(settings, new ProxyVariables(variables), true);
     }
 
     private static String mirror(YamlNode node) {
@@ -84,7 +84,7 @@ final class EngineKeys {
                             name
                                     + " contains a login, which everyone who can read the cluster would see")
                     .withDetail(
-                            "set this proxy in " + Proxy.SYSTEM_FILE + " on the machines instead");
+                            "set this proxy in " + ProxyVariables.SYSTEM_FILE + " on the machines instead");
         }
         if (!value.matches("[\\w.,:/*%\\[\\]-]*")) {
             throw node.bad(

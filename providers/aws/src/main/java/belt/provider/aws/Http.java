@@ -3,7 +3,7 @@ package belt.provider.aws;
 import belt.core.BeltException;
 import belt.provider.Surroundings;
 import belt.provider.net.Authorities;
-import belt.provider.net.ProxyChoice;
+import belt.net.ProxyChoice;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.Authenticator;
@@ -42,7 +42,7 @@ final class Http {
         URI target =
                 settings.endpoint()
                         .orElse(URI.create("https://ec2." + settings.region() + ".amazonaws.com"));
-        Optional<ProxyChoice> proxy = ProxyChoice.of(around, target);
+        Optional<ProxyChoice> proxy = around.findProxy(target);
         if (proxy.isPresent() && !proxy.get().user().isEmpty()) {
             return identified(proxy.get(), trust);
         }

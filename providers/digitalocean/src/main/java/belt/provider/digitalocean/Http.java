@@ -4,7 +4,7 @@ import belt.core.Secret;
 import belt.provider.ProviderContext;
 import belt.provider.limit.AccountLimiter;
 import belt.provider.limit.Window;
-import belt.provider.net.ProxyChoice;
+import belt.net.ProxyChoice;
 import java.time.Duration;
 import java.util.List;
 import org.apache.http.HttpHost;
@@ -54,7 +54,7 @@ final class Http {
         connections.setDefaultSocketConfig(
                 SocketConfig.custom().setSoTimeout(ANSWER_MS).setTcpNoDelay(true).build());
         var builder = HttpClients.custom();
-        ProxyChoice.of(context.around(), settings.api())
+        context.around().findProxy(settings.api())
                 .ifPresent(proxy -> through(builder, proxy));
         var inner =
                 builder.setConnectionManager(connections)

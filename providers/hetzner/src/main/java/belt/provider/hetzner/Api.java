@@ -1,5 +1,6 @@
 package belt.provider.hetzner;
 
+import belt.net.ProxyVariables;
 import belt.core.BeltException;
 import belt.core.Secret;
 import belt.core.json.Json;
@@ -8,7 +9,7 @@ import belt.provider.Answers;
 import belt.provider.ProviderProblem;
 import belt.provider.Surroundings;
 import belt.provider.net.Authorities;
-import belt.provider.net.ProxyChoice;
+import belt.net.ProxyChoice;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
@@ -64,7 +65,7 @@ final class Api implements AutoCloseable {
         this.token = token;
         this.around = around;
         this.budget = new Budget(around);
-        Optional<ProxyChoice> proxy = ProxyChoice.of(around, endpoint);
+        Optional<ProxyChoice> proxy = around.findProxy(endpoint);
         this.proxyLogin =
                 Secret.of(
                         proxy.filter(each -> !each.user().isEmpty())
@@ -80,12 +81,7 @@ final class Api implements AutoCloseable {
                 HttpClient.newBuilder()
                         .version(HttpClient.Version.HTTP_1_1)
                         .connectTimeout(CONNECT)
-                        .proxy(
-                                proxy.map(each ->
-                                                ProxySelector.of(
-                                                        new InetSocketAddress(
-                                                                each.host(), each.port())))
-                                        .orElse(HttpClient.Builder.NO_PROXY))
+                        .proxy(ProxyVariables.of(around.environment()).selector())
                         .sslContext(tls(settings.authorities()))
                         .build();
     }

@@ -1,5 +1,6 @@
 package belt.provider.local;
 
+import belt.net.ProxyVariables;
 import belt.core.BeltException;
 import belt.provider.ProviderOption;
 import belt.provider.ProviderOptions;
@@ -54,7 +55,7 @@ final class Outbound {
                 notes.add(
                         "if slirp4netns cannot be downloaded, the machines have no outbound access");
             }
-            for (String name : HostProxy.unsupported(environment)) {
+            for (String name : ProxyVariables.of(environment).unusable()) {
                 notes.add("local machines ignore " + name + ", because it is not an http:// URL");
             }
         }

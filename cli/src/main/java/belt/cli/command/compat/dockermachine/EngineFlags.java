@@ -7,7 +7,7 @@ import belt.core.Secret;
 import belt.operations.workspace.cluster.MachineLabels;
 import belt.operations.workspace.invocation.RequestProblem;
 import belt.provision.EngineOptions;
-import belt.provision.system.Proxy;
+import belt.net.ProxyVariables;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -113,7 +113,7 @@ final class EngineFlags {
         return new EngineOptions(settings, proxy(call.get(env)));
     }
 
-    private Proxy proxy(Map<String, String> given) {
+    private ProxyVariables proxy(Map<String, String> given) {
         var variables = new LinkedHashMap<String, Secret>();
         given.forEach((name, value) -> {
             if (!name.matches("(?i)(https?|no)_proxy")) {
@@ -126,7 +126,7 @@ final class EngineFlags {
             }
             variables.put(name.toLowerCase(Locale.ROOT), Secret.of(value));
         });
-        return new Proxy(variables);
+        return new ProxyVariables(variables);
     }
 
     private static Object typed(String value) {

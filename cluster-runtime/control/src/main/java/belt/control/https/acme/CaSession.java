@@ -1,5 +1,6 @@
 package belt.control.https.acme;
 
+import belt.net.ProxyVariables;
 import belt.core.BeltException;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -40,13 +41,13 @@ final class CaSession extends Session {
     ///
     /// @return false if the node has none for this CA
     boolean switchToProxy() {
-        Optional<InetSocketAddress> proxy =
-                OutboundProxy.find(OutboundProxy.FILE, getServerUri().getHost());
-        if (proxy.isPresent()) {
-            client.shutdownNow();
-            client = builder.proxy(ProxySelector.of(proxy.get())).build();
+        ProxyVariables proxies = ProxyVariables.ofNode();
+        if (proxies.find(getServerUri()).isEmpty()) {
+            return false;
         }
-        return proxy.isPresent();
+        client.shutdownNow();
+        client = builder.proxy(proxies.selector()).build();
+        return true;
     }
 
     private static SSLContext trusting(List<X509Certificate> roots) {

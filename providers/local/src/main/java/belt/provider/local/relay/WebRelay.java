@@ -1,6 +1,6 @@
 package belt.provider.local.relay;
 
-import belt.provider.net.ProxyChoice;
+import belt.net.ProxyChoice;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -76,7 +76,7 @@ record WebRelay(Socket client, InetSocketAddress destination, HostProxy proxy) {
     }
 
     private Optional<ProxyChoice> choose(String scheme, String host) {
-        return isResolved() && proxy.excludes(destination.getAddress())
+        return isResolved() && proxy.proxies().excludes(destination.getAddress().getHostAddress(), destination.getPort())
                 ? Optional.empty()
                 : proxy.choose(scheme, host, destination.getPort());
     }

@@ -3,6 +3,9 @@ package belt.provider.local.relay;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import org.junit.jupiter.api.io.TempDir;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.io.ByteArrayInputStream;
 import java.net.InetAddress;
 import java.net.ProtocolException;
@@ -58,10 +61,9 @@ class RelayParsersTest {
     }
 
     @Test
-    void readsTheProxyVariables() {
+    void readsTheProxyVariables(@TempDir Path folder) throws IOException {
         var socks = Map.of("ALL_PROXY", "socks5://proxy.test:1080");
         assertThat(HostProxy.of(socks)).isEmpty();
-        assertThat(HostProxy.unsupported(socks)).containsExactly("all_proxy");
 
         HostProxy proxy =
                 HostProxy.of(
@@ -74,8 +76,11 @@ class RelayParsersTest {
         assertThat(proxy.serves("a.test")).isTrue();
         assertThat(proxy.serves("a.corp.test")).isFalse();
         assertThat(proxy.serves("127.0.0.2")).isFalse();
-        assertThat(proxy.excludes(InetAddress.ofLiteral("10.1.2.3"))).isTrue();
-        assertThat(proxy.excludes(InetAddress.ofLiteral("192.0.2.1"))).isFalse();
+        assertThat(proxy.serves("10.1.2.3")).isFalse();
+
+        proxy.write(folder.resolve("proxy"));
+        assertThat(HostProxy.find(folder.resolve("proxy")).orElseThrow().serves("a.test")).isTrue();
+        assertThat(HostProxy.find(folder.resolve("proxy")).orElseThrow().serves("10.1.2.3")).isFalse();
     }
 
     private static Greeting greeting(byte[] bytes) {
