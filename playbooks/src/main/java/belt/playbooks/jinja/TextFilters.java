@@ -214,6 +214,9 @@ final class TextFilters {
                             + salt
                             + "'");
         }
+        if (ShaCrypt.isTooLong(password)) {
+            throw given.wrong("needs a password of at most " + ShaCrypt.MAX_PASSWORD_BYTES + " bytes");
+        }
         if (given.get("rounds") == null) {
             return hash.hash(password, salt);
         }

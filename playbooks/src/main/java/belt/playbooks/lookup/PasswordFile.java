@@ -138,6 +138,12 @@ record PasswordFile(Path file, int length, String characters, Optional<ShaCrypt>
     }
 
     private String given(String password, String salt) {
+        if (hash.isPresent() && !ShaCrypt.isSalt(salt)) {
+            throw wrong("found an invalid salt in " + file);
+        }
+        if (hash.isPresent() && ShaCrypt.isTooLong(password)) {
+            throw wrong("cannot hash more than " + ShaCrypt.MAX_PASSWORD_BYTES + " bytes from " + file);
+        }
         return hash.map(sha -> sha.hash(password, salt)).orElse(password);
     }
 

@@ -50,6 +50,14 @@ class PasswordFileTest {
     }
 
     @Test
+    void refusesWhatCannotBeHashed() throws Exception {
+        Files.writeString(folder.resolve("db"), "sesame salt=a:b\n");
+        assertThatThrownBy(() -> password("db encrypt=sha512_crypt")).hasMessageContaining("invalid salt");
+        Files.writeString(folder.resolve("db"), "ä".repeat(2049));
+        assertThatThrownBy(() -> password("db encrypt=sha512_crypt")).hasMessageContaining("more than 4096 bytes");
+    }
+
+    @Test
     void nothingIsKeptInTheNullDevice() {
         String usual = "[-\\w.,:]{20}";
         assertThat(password("/dev/null")).matches(usual).isNotEqualTo(password("/dev/null"));
