@@ -1,5 +1,7 @@
 package belt.provider.local;
 
+import org.slf4j.LoggerFactory;
+import org.xbill.DNS.Message;
 import belt.core.BeltException;
 import belt.core.Deadline;
 import belt.core.shell.ShellScript;
@@ -158,7 +160,9 @@ record Uplink(Fabric fabric, Path folder, CgroupLayout cgroups) {
                                 ProviderType.class,
                                 Command.class,
                                 Cidr.class,
-                                BeltException.class)
+                                BeltException.class,
+                                Message.class,
+                                LoggerFactory.class)
                         .map(Uplink::classPathEntry)
                         .distinct()
                         .toList();

@@ -1,98 +1,67 @@
 package belt.provider.local.relay;
 
+import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ProtocolException;
-import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
 import java.util.Locale;
-import java.util.StringJoiner;
+import org.xbill.DNS.ARecord;
+import org.xbill.DNS.DClass;
+import org.xbill.DNS.Flags;
+import org.xbill.DNS.Header;
+import org.xbill.DNS.Message;
+import org.xbill.DNS.Rcode;
+import org.xbill.DNS.Section;
+import org.xbill.DNS.Type;
 
-/// The question of a DNS message (RFC 1035), and the two responses that the relay makes itself.
-final class DnsQuery {
-    static final int NO_ERROR = 0;
-    static final int NO_SUCH_NAME = 3;
-    private static final int SERVER_FAILURE = 2;
-    private static final int HEADER_BYTES = 12;
-    private static final int RECORD_BYTES = 16;
-    private static final int MAX_LABEL_BYTES = 63;
-    private static final short A = 1;
-    private static final short AAAA = 28;
-    private static final short INTERNET = 1;
-    private static final int RECURSIVE_RESPONSE = 0x8180;
-    private static final int NAME_OF_QUESTION = 0xc000 | HEADER_BYTES;
-
-    /// The header and the question.
-    private final byte[] start;
-
-    private final String name;
-
-    private DnsQuery(byte[] start, String name) {
-        this.start = start;
-        this.name = name;
+/// A DNS query, and the two responses that the relay makes itself.
+record DnsQuery(Message message) {
+    static DnsQuery parse(byte[] bytes) throws IOException {
+        var message = new Message(bytes);
+        if (message.getQuestion() == null) {
+            throw new ProtocolException("DNS query without a question");
+        }
+        return new DnsQuery(message);
     }
 
-    static DnsQuery parse(byte[] message) throws ProtocolException {
-        var name = new StringJoiner(".");
-        int at = HEADER_BYTES;
-        while (at < message.length && message[at] != 0) {
-            int length = Byte.toUnsignedInt(message[at++]);
-            if (length > MAX_LABEL_BYTES || at + length > message.length) {
-                throw new ProtocolException("invalid name in a DNS query");
-            }
-            name.add(new String(message, at, length, StandardCharsets.ISO_8859_1));
-            at += length;
-        }
-        int end = at + 5; // the root label, the type and the class
-        if (end > message.length) {
-            throw new ProtocolException("truncated DNS query");
-        }
-        return new DnsQuery(Arrays.copyOf(message, end), name.toString().toLowerCase(Locale.ROOT));
-    }
-
-    static int responseCode(byte[] response) {
-        return response.length < HEADER_BYTES ? SERVER_FAILURE : response[3] & 15;
+    /// Reads only the header: the rest is passed on as it is.
+    static int responseCode(byte[] response) throws IOException {
+        return new Header(response).getRcode();
     }
 
     /// In lowercase, without the final dot.
     String name() {
-        return name;
+        return message.getQuestion().getName().toString(true).toLowerCase(Locale.ROOT);
     }
 
     boolean asksForAddress() {
-        return type() == A || type() == AAAA;
+        return type() == Type.A || type() == Type.AAAA;
     }
 
     /// Says that the name has only this IPv4 address. The answer must not be cached.
     byte[] answer(InetAddress address) {
-        if (type() != A) {
-            return response(NO_ERROR, 0).array();
+        Message response = response(Rcode.NOERROR);
+        if (type() == Type.A) {
+            response.addRecord(
+                    new ARecord(message.getQuestion().getName(), DClass.IN, 0, address), Section.ANSWER);
         }
-        return response(NO_ERROR, 1)
-                .putShort((short) NAME_OF_QUESTION)
-                .putShort(A)
-                .putShort(INTERNET)
-                .putInt(0)
-                .putShort((short) 4)
-                .put(address.getAddress())
-                .array();
+        return response.toWire();
     }
 
     byte[] failure() {
-        return response(SERVER_FAILURE, 0).array();
+        return response(Rcode.SERVFAIL).toWire();
     }
 
-    private short type() {
-        return ByteBuffer.wrap(start).getShort(start.length - 4);
+    private int type() {
+        return message.getQuestion().getType();
     }
 
-    private ByteBuffer response(int code, int answers) {
-        return ByteBuffer.allocate(start.length + answers * RECORD_BYTES)
-                .put(start, 0, 2)
-                .putShort((short) (RECURSIVE_RESPONSE | code))
-                .putShort((short) 1)
-                .putShort((short) answers)
-                .putInt(0)
-                .put(start, HEADER_BYTES, start.length - HEADER_BYTES);
+    private Message response(int code) {
+        var response = new Message(message.getHeader().getID());
+        response.getHeader().setFlag(Flags.QR);
+        response.getHeader().setFlag(Flags.RD);
+        response.getHeader().setFlag(Flags.RA);
+        response.getHeader().setRcode(code);
+        response.addRecord(message.getQuestion(), Section.QUESTION);
+        return response;
     }
 }

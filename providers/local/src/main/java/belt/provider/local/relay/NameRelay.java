@@ -1,5 +1,6 @@
 package belt.provider.local.relay;
 
+import org.xbill.DNS.Rcode;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.DatagramPacket;
@@ -60,7 +61,7 @@ record NameRelay(HostResolver host, InetAddress router) {
         byte[] response =
                 forward(message, transport, proxied ? PROXIED_TIMEOUT_MILLIS : TIMEOUT_MILLIS)
                         .orElseGet(query::failure);
-        return proxied && DnsQuery.responseCode(response) != DnsQuery.NO_ERROR
+        return proxied && DnsQuery.responseCode(response) != Rcode.NOERROR
                 ? query.answer(router)
                 : response;
     }
@@ -81,7 +82,7 @@ record NameRelay(HostResolver host, InetAddress router) {
                                 new InetSocketAddress(server, PORT),
                                 timeoutMillis / servers.size());
                 int code = DnsQuery.responseCode(response);
-                if (code == DnsQuery.NO_ERROR || code == DnsQuery.NO_SUCH_NAME) {
+                if (code == Rcode.NOERROR || code == Rcode.NXDOMAIN) {
                     return Optional.of(response);
                 }
             } catch (IOException _) {

@@ -56,8 +56,17 @@ class RelayParsersTest {
         assertThat(DnsQuery.parse(query).name()).isEqualTo("a.test");
         for (int length = 0; length < query.length; length++) {
             byte[] part = Arrays.copyOf(query, length);
-            assertThatThrownBy(() -> DnsQuery.parse(part)).isInstanceOf(ProtocolException.class);
+            assertThatThrownBy(() -> DnsQuery.parse(part)).isInstanceOf(IOException.class);
         }
+    }
+
+    @Test
+    void answersWithOneAddressOrAFailure() throws Exception {
+        String question = "014104746573740000010001";
+        DnsQuery query = DnsQuery.parse(HexFormat.of().parseHex("123401000001000000000000" + question));
+        assertThat(HexFormat.of().formatHex(query.answer(InetAddress.ofLiteral("192.0.2.1"))))
+                .isEqualTo("123481800001000100000000" + question + "c00c00010001000000000004c0000201");
+        assertThat(HexFormat.of().formatHex(query.failure())).isEqualTo("123481820001000000000000" + question);
     }
 
     @Test
