@@ -39,7 +39,7 @@ class TextFileTest {
         byte[] cut = marked(StandardCharsets.UTF_16LE);
         assertThatThrownBy(() -> TextFile.decode("f", java.util.Arrays.copyOf(cut, cut.length - 1)))
                 .isInstanceOf(BeltException.InvalidInput.class)
-                .hasMessageStartingWith("f:");
+                .hasMessage("f:2: not UTF-16 (byte 0x0a)");
     }
 
     @Test

@@ -1,5 +1,6 @@
 package belt.playbooks.parse;
 
+import belt.core.TextFile;
 import belt.core.BeltException;
 import belt.core.FileFailure;
 import belt.core.yaml.Place;
@@ -179,7 +180,7 @@ public final class AnsibleConfig {
     private static void read(Path file, Map<String, Setting> into) {
         List<String> lines;
         try {
-            lines = new String(Files.readAllBytes(file), StandardCharsets.UTF_8).lines().toList();
+            lines = TextFile.read(file).lines().toList();
         } catch (IOException e) {
             throw new BeltException.NotFound(
                     PlaybookProblem.UNREADABLE,

@@ -126,7 +126,7 @@ final class Buildx {
         ProcessBuilder process = process(command, config);
 
         Optional<String> failure = run(process, credentials, output);
-        Dockerfile dockerfile = Dockerfile.parse(request.dockerfile());
+        Dockerfile dockerfile = request.parseDockerfile();
         Optional<String> builtIn = dockerfile.withoutOfficialFrontend();
         if (builtIn.isPresent()
                 && failure.filter(message -> message.contains("docker/dockerfile")).isPresent()) {

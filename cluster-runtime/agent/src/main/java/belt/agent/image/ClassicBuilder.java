@@ -38,7 +38,7 @@ record ClassicBuilder(EngineImages engine, ImageOrigins origins) {
     String build(
             BuildRequest request, BuildDirectory directory, boolean pull, Consumer<String> output)
             throws IOException, InterruptedException {
-        refuse(request.classicDockerfile(), Dockerfile.parse(request.dockerfile()));
+        refuse(request.classicDockerfile(), request.parseDockerfile());
         var parameters = new HashMap<>(request.options().parameters(request.classicDockerfile()));
         parameters.put("pull", pull ? "1" : "0");
         Path archive = directory.path().resolve("context.tar");

@@ -145,7 +145,7 @@ final class ImageBuilder {
             return options.pull();
         }
         for (String name :
-                Dockerfile.parse(request.dockerfile()).images(options.args(), options.target())) {
+                request.parseDockerfile().images(options.args(), options.target())) {
             String image = request.images().getOrDefault(name, name);
             if (ClusterImage.find(image).isEmpty() && !request.directories().contains(name)) {
                 engine.pull(image, request.logins().get(ImageName.registry(image)));

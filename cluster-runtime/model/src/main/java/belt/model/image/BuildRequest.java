@@ -1,5 +1,7 @@
 package belt.model.image;
 
+import java.nio.charset.StandardCharsets;
+import belt.core.TextFile;
 import belt.core.Bytes;
 import belt.core.Secret;
 import java.util.List;
@@ -35,6 +37,11 @@ public record BuildRequest(
         extraHosts = List.copyOf(extraHosts);
         secrets = Map.copyOf(secrets);
         logins = Map.copyOf(logins);
+    }
+
+    /// Decodes the text as the file that it was, because belt 0.4.0 sends it with its byte order mark.
+    public Dockerfile parseDockerfile() {
+        return Dockerfile.parse(TextFile.decode("Dockerfile", dockerfile.getBytes(StandardCharsets.UTF_8)));
     }
 
     /// Whether text can name a secret or an additional context without being read as further options.

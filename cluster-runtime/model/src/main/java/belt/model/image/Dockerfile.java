@@ -50,7 +50,7 @@ public final class Dockerfile {
 
     private Dockerfile(String text) {
         this.text = text;
-        this.lines = List.of(text.replaceFirst("^\\x{FEFF}", "").split("\r?\n", -1));
+        this.lines = List.of(text.split("\r?\n", -1));
         for (int i = text.startsWith("#!") ? 1 : 0; i < lines.size(); i++) {
             Matcher directive = DIRECTIVE.matcher(lines.get(i));
             if (!directive.matches()) {

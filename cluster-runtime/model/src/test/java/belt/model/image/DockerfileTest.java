@@ -42,7 +42,7 @@ class DockerfileTest {
                         "11 COPY --link",
                         "12 ADD of a Git repository",
                         "13 COPY with a here-document");
-        assertThat(features((char) 0xfeff + text.replace("\n", "\r\n"))).isEqualTo(features(text));
+        assertThat(features(text.replace("\n", "\r\n"))).isEqualTo(features(text));
         assertThat(features("# escape=`\nFROM a\nRUN `\n --network=none a `"))
                 .containsExactly("3 RUN --network");
     }

@@ -1,5 +1,6 @@
 package belt.operations.applications.image;
 
+import belt.core.TextFile;
 import belt.core.LimitedInput;
 import belt.model.image.Dockerfile;
 import java.io.IOException;
@@ -41,18 +42,14 @@ record BuildFile(
         boolean keepsRules = Files.exists(root.resolve(IGNORE)) && !ignore.excludes(IGNORE);
         return new BuildFile(
                 inline ? build.place() + ": dockerfile_inline" : file.normalize().toString(),
-                Dockerfile.parse(inline ? build.inline() : text(real)),
+                Dockerfile.parse(inline ? build.inline() : TextFile.read(real)),
                 ignoreFile,
                 included ? name : ADDED,
                 rules + "\n" + ADDED + "\n" + (keepsRules ? "" : IGNORE + "\n"));
     }
 
     static String rules(Path ignoreFile) throws IOException {
-        return Files.exists(ignoreFile) ? text(ignoreFile) : "";
-    }
-
-    private static String text(Path file) throws IOException {
-        return new String(LimitedInput.read(file, LimitedInput.TEXT_BYTES), StandardCharsets.UTF_8);
+        return Files.exists(ignoreFile) ? TextFile.read(ignoreFile) : "";
     }
 
     BuildFile withText(String text) {

@@ -23,7 +23,7 @@ final class DockerIgnore {
     /// @throws BeltException.InvalidInput if a line is no pattern
     static DockerIgnore parse(Path file, String text) {
         var rules = new ArrayList<Rule>();
-        List<String> lines = text.replaceFirst("^\\x{FEFF}", "").lines().toList();
+        List<String> lines = text.lines().toList();
         for (int i = 0; i < lines.size(); i++) {
             String line = lines.get(i).strip();
             if (lines.get(i).startsWith("#") || line.isEmpty()) {

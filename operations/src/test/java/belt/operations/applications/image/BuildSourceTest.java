@@ -110,6 +110,16 @@ class BuildSourceTest {
     }
 
     @Test
+    void readsFilesFromWindowsAndRefusesOtherCharacterSets() throws IOException {
+        write("app/Dockerfile", "\ufeffFROM base\r\n");
+        Path ignore = write("app/.dockerignore", "\ufeffsecret\r\n");
+        assertThat(source("").file().dockerfile().text()).startsWith("FROM base");
+        assertThat(DockerIgnore.parse(ignore, BuildFile.rules(ignore)).excludes("secret")).isTrue();
+        Files.writeString(ignore, "a\nSchlüssel\n", StandardCharsets.ISO_8859_1);
+        assertThatThrownBy(() -> source("")).hasMessageContaining(".dockerignore:2: not UTF-8");
+    }
+
+    @Test
     void ignoredFilesAndTheClustersKeysStayHere() throws IOException {
         write("app/.dockerignore", "vendor\n!vendor/keep/*.js\n");
         for (String name :

@@ -1,5 +1,6 @@
 package belt.provider.aws;
 
+import belt.core.TextFile;
 import belt.core.FileFailure;
 import belt.provider.MachineState;
 import belt.provider.Price;
@@ -93,7 +94,7 @@ record Prices(Map<String, BigDecimal> own, String source, ExtraCharges extras) {
         boolean inline = INLINE.matcher(file).matches();
         try {
             for (String line :
-                    inline ? List.of(file.split(",")) : Files.readAllLines(Path.of(file))) {
+                    inline ? List.of(file.split(",")) : TextFile.read(Path.of(file)).lines().toList()) {
                 String[] words = line.replaceFirst("#.*", "").strip().split("\\s+");
                 if (words.length == 3) {
                     own.put(words[0] + " " + words[1], new BigDecimal(words[2]));
