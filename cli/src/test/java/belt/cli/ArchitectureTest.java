@@ -66,7 +66,8 @@ class ArchitectureTest extends ArchitectureContract {
                                     "belt.provider",
                                     "belt.provider.net..",
                                     "belt.linux..",
-                                    "belt.net..", "org.xbill.DNS..")),
+                                    "belt.net..",
+                                    "org.xbill.DNS..")),
                     Map.entry(
                             "belt.provider.generic..",
                             List.of("belt.provider", "belt.provider.sshconfig..")),
@@ -76,14 +77,16 @@ class ArchitectureTest extends ArchitectureContract {
                                     "belt.provider",
                                     "belt.provider.limit..",
                                     "belt.provider.net..",
-                                    "belt.net..", "software.amazon.awssdk..")),
+                                    "belt.net..",
+                                    "software.amazon.awssdk..")),
                     Map.entry(
                             "belt.provider.digitalocean..",
                             List.of(
                                     "belt.provider",
                                     "belt.provider.limit..",
                                     "belt.provider.net..",
-                                    "belt.net..", "com.myjeeva..",
+                                    "belt.net..",
+                                    "com.myjeeva..",
                                     "org.apache.http..",
                                     "com.google.gson..")),
                     Map.entry(
@@ -98,7 +101,8 @@ class ArchitectureTest extends ArchitectureContract {
                                     "belt.provider",
                                     "belt.pki..",
                                     "belt.templates..",
-                                    "belt.net..", "com.jcraft.jsch..")),
+                                    "belt.net..",
+                                    "com.jcraft.jsch..")),
                     Map.entry(
                             "belt.playbooks..",
                             List.of(
@@ -106,7 +110,8 @@ class ArchitectureTest extends ArchitectureContract {
                                     "belt.provider",
                                     "belt.pki..",
                                     "belt.templates..",
-                                    "com.github.difflib..", "org.apache.commons.codec..")),
+                                    "com.github.difflib..",
+                                    "org.apache.commons.codec..")),
                     Map.entry(
                             "belt.gateway..",
                             List.of("belt.http..", "belt.client..", "belt.spec..")),

@@ -285,6 +285,10 @@ class PlaybookParserTest {
             value = {
                 "hosts: all => site.yml:1:1: a playbook must be a list of plays, each starting with '-'",
                 "- tasks: [] => site.yml:1:3: the play has no hosts",
+                "- {hosts: []} => site.yml:1:11: hosts is empty, which specifies no nodes",
+                "- {hosts: ' , '} => site.yml:1:11: hosts is empty, which specifies no nodes",
+                "- hosts: => site.yml:1:9: hosts is empty, which specifies no nodes",
+                "- {hosts: null} => site.yml:1:11: hosts is empty, which specifies no nodes",
                 "- {hosts: all, roles: [none]} => site.yml:1:24: role none not found in /roles",
                 "- {hosts: all, strategy: free} => site.yml:1:16: the strategy free is not supported by belt",
                 "- {hosts: all, serial: some} => site.yml:1:16: serial is 'some', expected a number or a percentage",

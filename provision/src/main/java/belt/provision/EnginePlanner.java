@@ -2,6 +2,7 @@ package belt.provision;
 
 import belt.core.BeltException;
 import belt.core.json.Json;
+import belt.net.ProxyVariables;
 import belt.provision.facts.HostFacts;
 import belt.provision.problem.ProvisionProblem;
 import belt.provision.step.Step;
@@ -9,7 +10,6 @@ import belt.provision.step.Step.Action;
 import belt.provision.system.Distribution;
 import belt.provision.system.NodePaths;
 import belt.provision.system.PackageManager;
-import belt.net.ProxyVariables;
 import belt.provision.system.SystemRelease;
 import belt.templates.NodeFile;
 import belt.templates.NodeFileRenderer;
@@ -173,7 +173,8 @@ final class EnginePlanner {
         ProxyVariables proxy =
                 options.proxy().isSet() || hasProxy || facts.engine().installed() && !withdrawn
                         ? options.proxy()
-                        : ProxyVariables.parse(facts.content(ProxyVariables.SYSTEM_FILE).orElse(""));
+                        : ProxyVariables.parse(
+                                facts.content(ProxyVariables.SYSTEM_FILE).orElse(""));
         if (proxy.isSet()) {
             steps.add(new Step.WriteSecret(ProxyVariables.FILE, proxy.text(), 0600));
             hasProxy = true;

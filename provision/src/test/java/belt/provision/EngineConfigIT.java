@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import belt.core.BeltException;
 import belt.core.StopRequest;
+import belt.net.ProxyVariables;
 import belt.provision.facts.FactsReader;
 import belt.provision.ssh.RemoteCommand;
 import belt.provision.ssh.SshSession;
 import belt.provision.step.BundleCarrier;
 import belt.provision.step.Plan;
 import belt.provision.step.StepRunner;
-import belt.net.ProxyVariables;
 import belt.templates.NodeFileRenderer;
 import java.nio.file.Path;
 import java.time.InstantSource;
@@ -57,7 +57,8 @@ class EngineConfigIT {
 
             provision(
                     session,
-                    new EngineOptions(Map.of(), ProxyVariables.parse("https_proxy=http://127.0.0.1:3128")));
+                    new EngineOptions(
+                            Map.of(), ProxyVariables.parse("https_proxy=http://127.0.0.1:3128")));
             assertThat(sh(session, "docker info")).contains("HTTPS Proxy: http://127.0.0.1:3128");
             assertThat(sh(session, STATE)).isEqualTo(before);
             assertThat(provision(session, EngineOptions.NONE).steps()).isEmpty();
@@ -65,8 +66,10 @@ class EngineConfigIT {
     }
 
     private void fails(SshSession session, String key, String... detail) {
-        assertThatThrownBy(
-                        () -> provision(session, new EngineOptions(Map.of(key, "bad"), ProxyVariables.NONE)))
+        assertThatThrownBy(() ->
+                        provision(
+                                session,
+                                new EngineOptions(Map.of(key, "bad"), ProxyVariables.NONE)))
                 .isInstanceOfSatisfying(
                         BeltException.class,
                         e -> assertThat(e.detail().orElseThrow()).contains(detail));

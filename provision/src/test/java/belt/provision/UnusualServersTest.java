@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import belt.core.Secret;
 import belt.core.json.Json;
+import belt.net.ProxyVariables;
 import belt.provision.facts.HostFacts;
 import belt.provision.facts.HostFacts.EngineTrait;
 import belt.provision.problem.ProvisionProblem;
 import belt.provision.step.NodeBundle;
 import belt.provision.step.Step;
 import belt.provision.system.NodePaths;
-import belt.net.ProxyVariables;
 import belt.templates.NodeFileRenderer;
 import java.nio.file.Path;
 import java.util.List;
@@ -110,7 +110,8 @@ class UnusualServersTest {
 
     @Test
     void givesTheMachinesProxyOnlyToAnEngineThatItInstalls() {
-        facts.file(ProxyVariables.SYSTEM_FILE, "PATH=/bin\nexport HTTP_PROXY=\"http://p:1\"\n", 0644);
+        facts.file(
+                ProxyVariables.SYSTEM_FILE, "PATH=/bin\nexport HTTP_PROXY=\"http://p:1\"\n", 0644);
         assertThat(plan().plan().steps())
                 .contains(
                         new Step.WriteSecret(

@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
-import java.nio.charset.CodingErrorAction;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 
@@ -33,17 +32,22 @@ public final class TextFile {
     public static String decode(String name, byte[] bytes) {
         // Java's UTF-16 takes the byte order from the mark, and removes it.
         int start = bytes.length < 2 ? 0 : Short.toUnsignedInt(ByteBuffer.wrap(bytes).getShort());
-        Charset charset = start == 0xfeff || start == 0xfffe ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8;
+        Charset charset =
+                start == 0xfeff || start == 0xfffe
+                        ? StandardCharsets.UTF_16
+                        : StandardCharsets.UTF_8;
         var in = ByteBuffer.wrap(bytes);
         try {
             String text = charset.newDecoder().decode(in).toString();
             return text.startsWith(MARK) ? text.substring(1) : text;
         } catch (CharacterCodingException e) {
             int at = in.position(); // the decoder stops before the invalid bytes
-            long line = 1 + new String(bytes, 0, at, charset).chars().filter(c -> c == '\n').count();
+            long line =
+                    1 + new String(bytes, 0, at, charset).chars().filter(c -> c == '\n').count();
             throw new BeltException.InvalidInput(
                             CoreProblem.NOT_UTF8,
-                            "%s:%d: not %s (byte 0x%02x)".formatted(name, line, charset, bytes[at] & 0xff),
+                            "%s:%d: not %s (byte 0x%02x)"
+                                    .formatted(name, line, charset, bytes[at] & 0xff),
                             e)
                     .withDetail(
                             "save the file as UTF-8; for a Windows file, this command usually works:")

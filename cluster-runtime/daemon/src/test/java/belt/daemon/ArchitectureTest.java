@@ -64,7 +64,8 @@ class ArchitectureTest extends ArchitectureContract {
                                     STATE,
                                     "belt.net..",
                                     "belt.spec..",
-                                    "org.eclipse.jetty..", "org.apache.hc.core5..",
+                                    "org.eclipse.jetty..",
+                                    "org.apache.hc.core5..",
                                     "com.fasterxml.jackson..",
                                     "belt.pki..")));
 

@@ -13,7 +13,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class ProxyVariablesTest {
     private static Optional<String> of(String target, Map<String, String> environment) {
-        return ProxyVariables.of(environment).find(URI.create(target))
+        return ProxyVariables.of(environment)
+                .find(URI.create(target))
                 .map(each -> each.user() + "@" + each.host() + ":" + each.port());
     }
 
@@ -79,11 +80,17 @@ class ProxyVariablesTest {
 
     @Test
     void selectsByTheFileOfANode() {
-        var written = ProxyVariables.parse("export HTTPS_PROXY=\"gateway.test:3128\"\nno_proxy=.internal, a.test\n");
+        var written =
+                ProxyVariables.parse(
+                        "export HTTPS_PROXY=\"gateway.test:3128\"\nno_proxy=.internal, a.test\n");
         var selector = ProxyVariables.parse(written.text().reveal()).selector();
         assertThat(selector.select(URI.create("https://ca.test")))
-                .containsExactly(new Proxy(Proxy.Type.HTTP, InetSocketAddress.createUnresolved("gateway.test", 3128)));
-        assertThat(selector.select(URI.create("https://ca.internal"))).containsExactly(Proxy.NO_PROXY);
+                .containsExactly(
+                        new Proxy(
+                                Proxy.Type.HTTP,
+                                InetSocketAddress.createUnresolved("gateway.test", 3128)));
+        assertThat(selector.select(URI.create("https://ca.internal")))
+                .containsExactly(Proxy.NO_PROXY);
         assertThat(selector.select(URI.create("https://a.test"))).containsExactly(Proxy.NO_PROXY);
     }
 }

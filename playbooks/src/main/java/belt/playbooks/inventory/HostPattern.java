@@ -59,6 +59,10 @@ public record HostPattern(String text, List<String> words) {
             parts.forEach(part -> check(part, one));
             words.addAll(parts);
         }
+        if (words.isEmpty() || hosts.isNull()) {
+            throw hosts.place()
+                    .wrong(PlaybookProblem.FORM, "hosts is empty, which specifies no nodes");
+        }
         return new HostPattern(String.join(",", texts), List.copyOf(words));
     }
 

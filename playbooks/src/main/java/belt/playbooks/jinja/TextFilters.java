@@ -215,7 +215,8 @@ final class TextFilters {
                             + "'");
         }
         if (ShaCrypt.isTooLong(password)) {
-            throw given.wrong("needs a password of at most " + ShaCrypt.MAX_PASSWORD_BYTES + " bytes");
+            throw given.wrong(
+                    "needs a password of at most " + ShaCrypt.MAX_PASSWORD_BYTES + " bytes");
         }
         if (given.get("rounds") == null) {
             return hash.hash(password, salt);

@@ -142,7 +142,8 @@ record PasswordFile(Path file, int length, String characters, Optional<ShaCrypt>
             throw wrong("found an invalid salt in " + file);
         }
         if (hash.isPresent() && ShaCrypt.isTooLong(password)) {
-            throw wrong("cannot hash more than " + ShaCrypt.MAX_PASSWORD_BYTES + " bytes from " + file);
+            throw wrong(
+                    "cannot hash more than " + ShaCrypt.MAX_PASSWORD_BYTES + " bytes from " + file);
         }
         return hash.map(sha -> sha.hash(password, salt)).orElse(password);
     }

@@ -1,8 +1,8 @@
 package belt.playbooks.parse;
 
-import belt.core.TextFile;
 import belt.core.BeltException;
 import belt.core.FileFailure;
+import belt.core.TextFile;
 import belt.core.yaml.Place;
 import belt.core.yaml.YamlNode;
 import belt.core.yaml.YamlNode.Mapping;
@@ -12,7 +12,6 @@ import belt.playbooks.task.FileMode;
 import belt.playbooks.task.Keywords;
 import belt.playbooks.yaml.Mistakes;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;

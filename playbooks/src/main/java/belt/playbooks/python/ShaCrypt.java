@@ -1,14 +1,10 @@
 package belt.playbooks.python;
 
-import org.apache.commons.codec.digest.Sha2Crypt;
-import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.security.SecureRandom;
-import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;
+import org.apache.commons.codec.digest.Sha2Crypt;
 
 /// Hashes of passwords as `/etc/shadow` has them, with SHA-256 (`$5$`) or SHA-512 (`$6$`). The limits are commons-codec's.
 ///
@@ -54,7 +50,9 @@ public record ShaCrypt(boolean sha512) {
     /// @throws IllegalArgumentException if the password is longer than {@link #MAX_PASSWORD_BYTES}, or the salt is none
     public String hash(String password, String salt) {
         byte[] key = password.getBytes(StandardCharsets.UTF_8);
-        return sha512 ? Sha2Crypt.sha512Crypt(key, "$6$" + salt) : Sha2Crypt.sha256Crypt(key, "$5$" + salt);
+        return sha512
+                ? Sha2Crypt.sha512Crypt(key, "$6$" + salt)
+                : Sha2Crypt.sha256Crypt(key, "$5$" + salt);
     }
 
     /// @param rounds {@link #MIN_ROUNDS} to {@link #MAX_ROUNDS}

@@ -52,9 +52,11 @@ class PasswordFileTest {
     @Test
     void refusesWhatCannotBeHashed() throws Exception {
         Files.writeString(folder.resolve("db"), "sesame salt=a:b\n");
-        assertThatThrownBy(() -> password("db encrypt=sha512_crypt")).hasMessageContaining("invalid salt");
+        assertThatThrownBy(() -> password("db encrypt=sha512_crypt"))
+                .hasMessageContaining("invalid salt");
         Files.writeString(folder.resolve("db"), "ä".repeat(2049));
-        assertThatThrownBy(() -> password("db encrypt=sha512_crypt")).hasMessageContaining("more than 4096 bytes");
+        assertThatThrownBy(() -> password("db encrypt=sha512_crypt"))
+                .hasMessageContaining("more than 4096 bytes");
     }
 
     @Test

@@ -1,12 +1,12 @@
 package belt.provider;
 
-import java.util.Locale;
-import java.net.URI;
-import belt.net.ProxyVariables;
-import belt.net.ProxyChoice;
 import belt.core.BeltException;
+import belt.net.ProxyChoice;
+import belt.net.ProxyVariables;
+import java.net.URI;
 import java.nio.file.Path;
 import java.time.InstantSource;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
@@ -40,7 +40,10 @@ public record Surroundings(
             throw new BeltException.InvalidInput(
                             ProviderProblem.PROXY,
                             "the proxy in %s cannot be used"
-                                    .formatted(variable(name).isPresent() ? name : name.toUpperCase(Locale.ROOT)))
+                                    .formatted(
+                                            variable(name).isPresent()
+                                                    ? name
+                                                    : name.toUpperCase(Locale.ROOT)))
                     .withDetail("expected an http URL, such as http://proxy.example.com:3128");
         }
         return proxies.find(target);

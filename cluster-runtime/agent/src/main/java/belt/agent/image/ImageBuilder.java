@@ -10,7 +10,6 @@ import belt.model.image.BuildRequest;
 import belt.model.image.BuildStream;
 import belt.model.image.BuilderInfo;
 import belt.model.image.ClusterImage;
-import belt.model.image.Dockerfile;
 import belt.model.image.ImageName;
 import java.io.BufferedInputStream;
 import java.io.IOException;
@@ -144,8 +143,7 @@ final class ImageBuilder {
         if (!provide(request.images().values()) || !options.pull()) {
             return options.pull();
         }
-        for (String name :
-                request.parseDockerfile().images(options.args(), options.target())) {
+        for (String name : request.parseDockerfile().images(options.args(), options.target())) {
             String image = request.images().getOrDefault(name, name);
             if (ClusterImage.find(image).isEmpty() && !request.directories().contains(name)) {
                 engine.pull(image, request.logins().get(ImageName.registry(image)));

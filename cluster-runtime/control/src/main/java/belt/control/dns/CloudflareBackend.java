@@ -1,14 +1,13 @@
 package belt.control.dns;
 
-import belt.net.ProxyVariables;
 import belt.core.Durations;
 import belt.core.Secret;
 import belt.core.json.Json;
 import belt.core.json.JsonReader;
 import belt.model.dns.DnsSettings;
 import belt.net.Cidr;
+import belt.net.ProxyVariables;
 import java.io.IOException;
-import java.net.ProxySelector;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;

@@ -1,9 +1,9 @@
 package belt.model.image;
 
-import java.nio.charset.StandardCharsets;
-import belt.core.TextFile;
 import belt.core.Bytes;
 import belt.core.Secret;
+import belt.core.TextFile;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 
@@ -41,7 +41,8 @@ public record BuildRequest(
 
     /// Decodes the text as the file that it was, because belt 0.4.0 sends it with its byte order mark.
     public Dockerfile parseDockerfile() {
-        return Dockerfile.parse(TextFile.decode("Dockerfile", dockerfile.getBytes(StandardCharsets.UTF_8)));
+        return Dockerfile.parse(
+                TextFile.decode("Dockerfile", dockerfile.getBytes(StandardCharsets.UTF_8)));
     }
 
     /// Whether text can name a secret or an additional context without being read as further options.

@@ -1,10 +1,8 @@
 package belt.operations.applications.image;
 
 import belt.core.TextFile;
-import belt.core.LimitedInput;
 import belt.model.image.Dockerfile;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;

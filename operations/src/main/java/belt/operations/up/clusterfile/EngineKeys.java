@@ -3,8 +3,8 @@ package belt.operations.up.clusterfile;
 import belt.core.Secret;
 import belt.core.yaml.YamlNode;
 import belt.core.yaml.YamlProblem;
-import belt.provision.EngineOptions;
 import belt.net.ProxyVariables;
+import belt.provision.EngineOptions;
 import java.util.List;
 import java.util.Locale;
 import java.util.TreeMap;
@@ -84,7 +84,9 @@ final class EngineKeys {
                             name
                                     + " contains a login, which everyone who can read the cluster would see")
                     .withDetail(
-                            "set this proxy in " + ProxyVariables.SYSTEM_FILE + " on the machines instead");
+                            "set this proxy in "
+                                    + ProxyVariables.SYSTEM_FILE
+                                    + " on the machines instead");
         }
         if (!value.matches("[\\w.,:/*%\\[\\]-]*")) {
             throw node.bad(

@@ -1,9 +1,9 @@
 package belt.provider.aws;
 
 import belt.core.BeltException;
+import belt.net.ProxyChoice;
 import belt.provider.Surroundings;
 import belt.provider.net.Authorities;
-import belt.net.ProxyChoice;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.Authenticator;

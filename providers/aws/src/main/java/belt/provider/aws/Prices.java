@@ -1,7 +1,7 @@
 package belt.provider.aws;
 
-import belt.core.TextFile;
 import belt.core.FileFailure;
+import belt.core.TextFile;
 import belt.provider.MachineState;
 import belt.provider.Price;
 import belt.provider.ProviderOptions;
@@ -94,7 +94,9 @@ record Prices(Map<String, BigDecimal> own, String source, ExtraCharges extras) {
         boolean inline = INLINE.matcher(file).matches();
         try {
             for (String line :
-                    inline ? List.of(file.split(",")) : TextFile.read(Path.of(file)).lines().toList()) {
+                    inline
+                            ? List.of(file.split(","))
+                            : TextFile.read(Path.of(file)).lines().toList()) {
                 String[] words = line.replaceFirst("#.*", "").strip().split("\\s+");
                 if (words.length == 3) {
                     own.put(words[0] + " " + words[1], new BigDecimal(words[2]));

@@ -1,10 +1,10 @@
 package belt.provider.digitalocean;
 
 import belt.core.Secret;
+import belt.net.ProxyChoice;
 import belt.provider.ProviderContext;
 import belt.provider.limit.AccountLimiter;
 import belt.provider.limit.Window;
-import belt.net.ProxyChoice;
 import java.time.Duration;
 import java.util.List;
 import org.apache.http.HttpHost;
@@ -54,8 +54,7 @@ final class Http {
         connections.setDefaultSocketConfig(
                 SocketConfig.custom().setSoTimeout(ANSWER_MS).setTcpNoDelay(true).build());
         var builder = HttpClients.custom();
-        context.around().findProxy(settings.api())
-                .ifPresent(proxy -> through(builder, proxy));
+        context.around().findProxy(settings.api()).ifPresent(proxy -> through(builder, proxy));
         var inner =
                 builder.setConnectionManager(connections)
                         .setDefaultRequestConfig(

@@ -1,19 +1,17 @@
 package belt.provider.hetzner;
 
-import belt.net.ProxyVariables;
 import belt.core.BeltException;
 import belt.core.Secret;
 import belt.core.json.Json;
 import belt.core.json.JsonReader;
+import belt.net.ProxyChoice;
+import belt.net.ProxyVariables;
 import belt.provider.Answers;
 import belt.provider.ProviderProblem;
 import belt.provider.Surroundings;
 import belt.provider.net.Authorities;
-import belt.net.ProxyChoice;
 import java.io.IOException;
 import java.net.ConnectException;
-import java.net.InetSocketAddress;
-import java.net.ProxySelector;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.net.http.HttpClient;

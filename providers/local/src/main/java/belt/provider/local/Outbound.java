@@ -1,7 +1,7 @@
 package belt.provider.local;
 
-import belt.net.ProxyVariables;
 import belt.core.BeltException;
+import belt.net.ProxyVariables;
 import belt.provider.ProviderOption;
 import belt.provider.ProviderOptions;
 import belt.provider.local.relay.HostProxy;

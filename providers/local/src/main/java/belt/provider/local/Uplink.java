@@ -1,7 +1,5 @@
 package belt.provider.local;
 
-import org.slf4j.LoggerFactory;
-import org.xbill.DNS.Message;
 import belt.core.BeltException;
 import belt.core.Deadline;
 import belt.core.shell.ShellScript;
@@ -27,6 +25,8 @@ import java.util.Set;
 import java.util.StringJoiner;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.slf4j.LoggerFactory;
+import org.xbill.DNS.Message;
 
 /// The route out of the segment: a router in its own network namespace, slirp4netns, which turns the router's packets into
 /// ordinary connections of the host, and the {@link Relay}. The host forwards no packets, so its firewall and sysctls

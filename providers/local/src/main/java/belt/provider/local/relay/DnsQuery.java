@@ -42,7 +42,8 @@ record DnsQuery(Message message) {
         Message response = response(Rcode.NOERROR);
         if (type() == Type.A) {
             response.addRecord(
-                    new ARecord(message.getQuestion().getName(), DClass.IN, 0, address), Section.ANSWER);
+                    new ARecord(message.getQuestion().getName(), DClass.IN, 0, address),
+                    Section.ANSWER);
         }
         return response.toWire();
     }

@@ -1,6 +1,5 @@
 package belt.provider.local.relay;
 
-import org.xbill.DNS.Rcode;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.DatagramPacket;
@@ -12,6 +11,7 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import org.xbill.DNS.Rcode;
 
 /// Answers DNS queries from the host's hosts file and name servers. On an offline host, queries fail immediately.
 ///

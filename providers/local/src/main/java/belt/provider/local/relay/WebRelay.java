@@ -76,7 +76,11 @@ record WebRelay(Socket client, InetSocketAddress destination, HostProxy proxy) {
     }
 
     private Optional<ProxyChoice> choose(String scheme, String host) {
-        return isResolved() && proxy.proxies().excludes(destination.getAddress().getHostAddress(), destination.getPort())
+        return isResolved()
+                        && proxy.proxies()
+                                .excludes(
+                                        destination.getAddress().getHostAddress(),
+                                        destination.getPort())
                 ? Optional.empty()
                 : proxy.choose(scheme, host, destination.getPort());
     }

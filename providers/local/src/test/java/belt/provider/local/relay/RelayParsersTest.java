@@ -3,20 +3,19 @@ package belt.provider.local.relay;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import org.junit.jupiter.api.io.TempDir;
-import java.io.IOException;
-import java.nio.file.Path;
 import java.io.ByteArrayInputStream;
+import java.io.IOException;
 import java.net.InetAddress;
-import java.net.ProtocolException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.Map;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class RelayParsersTest {
     @Test
@@ -63,10 +62,13 @@ class RelayParsersTest {
     @Test
     void answersWithOneAddressOrAFailure() throws Exception {
         String question = "014104746573740000010001";
-        DnsQuery query = DnsQuery.parse(HexFormat.of().parseHex("123401000001000000000000" + question));
+        DnsQuery query =
+                DnsQuery.parse(HexFormat.of().parseHex("123401000001000000000000" + question));
         assertThat(HexFormat.of().formatHex(query.answer(InetAddress.ofLiteral("192.0.2.1"))))
-                .isEqualTo("123481800001000100000000" + question + "c00c00010001000000000004c0000201");
-        assertThat(HexFormat.of().formatHex(query.failure())).isEqualTo("123481820001000000000000" + question);
+                .isEqualTo(
+                        "123481800001000100000000" + question + "c00c00010001000000000004c0000201");
+        assertThat(HexFormat.of().formatHex(query.failure()))
+                .isEqualTo("123481820001000000000000" + question);
     }
 
     @Test
@@ -89,7 +91,8 @@ class RelayParsersTest {
 
         proxy.write(folder.resolve("proxy"));
         assertThat(HostProxy.find(folder.resolve("proxy")).orElseThrow().serves("a.test")).isTrue();
-        assertThat(HostProxy.find(folder.resolve("proxy")).orElseThrow().serves("10.1.2.3")).isFalse();
+        assertThat(HostProxy.find(folder.resolve("proxy")).orElseThrow().serves("10.1.2.3"))
+                .isFalse();
     }
 
     private static Greeting greeting(byte[] bytes) {
