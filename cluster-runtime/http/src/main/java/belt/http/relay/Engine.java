@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentLinkedDeque;
+import org.apache.hc.core5.http.HttpResponse;
 import org.eclipse.jetty.util.BufferUtil;
 import org.jspecify.annotations.Nullable;
 
@@ -122,21 +123,22 @@ public final class Engine {
                 head.header("Content-Type", "application/json")
                         .header("Content-Length", Integer.toString(body.remaining()));
             }
-            upstream.write(head.bytes());
+            var call = new Call(upstream, head);
+            call.sendHead();
             if (body != null) {
-                upstream.write(body);
+                call.send(body);
             }
-            ByteBuffer buffer = ByteBuffer.allocate(8192).flip();
-            ResponseReader reader = new ResponseReader(upstream, buffer, false);
-            reader.readHead();
+            HttpResponse response = call.readHead();
             ByteArrayOutputStream answer = new ByteArrayOutputStream();
-            reader.readBody(part -> {
-                if (answer.size() + part.remaining() > ANSWER_LIMIT_BYTES) {
-                    throw new IOException("the engine's response is too long");
-                }
-                answer.writeBytes(BufferUtil.toArray(part));
-            });
-            return new Answer(reader.status(), ByteBuffer.wrap(answer.toByteArray()));
+            call.readBody(
+                    response,
+                    part -> {
+                        if (answer.size() + part.remaining() > ANSWER_LIMIT_BYTES) {
+                            throw new IOException("the engine's response is too long");
+                        }
+                        answer.writeBytes(BufferUtil.toArray(part));
+                    });
+            return new Answer(response.getCode(), ByteBuffer.wrap(answer.toByteArray()));
         } finally {
             upstream.abandon();
         }
@@ -155,24 +157,15 @@ public final class Engine {
     public void lines(String target, Line each) throws IOException {
         Upstream upstream = connect();
         try {
-            upstream.write(new RequestHead("GET", target).header("Connection", "close").bytes());
-            ByteBuffer buffer = ByteBuffer.allocate(8192).flip();
-            ResponseReader reader = new ResponseReader(upstream, buffer, false);
-            reader.readHead();
-            if (reader.status() != 200) {
-                throw new ApiError(502, "the engine returned status " + reader.status());
+            var call =
+                    new Call(
+                            upstream, new RequestHead("GET", target).header("Connection", "close"));
+            call.sendHead();
+            HttpResponse response = call.readHead();
+            if (response.getCode() != 200) {
+                throw new ApiError(502, "the engine returned status " + response.getCode());
             }
-            ByteArrayOutputStream line = new ByteArrayOutputStream();
-            reader.readBody(part -> {
-                while (part.hasRemaining()) {
-                    byte next = part.get();
-                    line.write(next);
-                    if (next == '\n') {
-                        each.accept(line.toByteArray());
-                        line.reset();
-                    }
-                }
-            });
+            call.readLines(response, each);
         } finally {
             upstream.abandon();
         }

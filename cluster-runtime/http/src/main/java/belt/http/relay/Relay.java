@@ -7,13 +7,14 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import org.apache.hc.core5.http.Header;
+import org.apache.hc.core5.http.HttpHeaders;
+import org.apache.hc.core5.http.HttpResponse;
 import org.eclipse.jetty.http.HttpField;
 import org.eclipse.jetty.http.HttpFields;
 import org.eclipse.jetty.http.HttpHeader;
-import org.eclipse.jetty.io.RetainableByteBuffer;
 import org.eclipse.jetty.server.HttpStream;
 import org.eclipse.jetty.server.Request;
-import org.eclipse.jetty.util.BufferUtil;
 import org.jspecify.annotations.Nullable;
 
 /// Forwards one request to another server and streams its response back.
@@ -33,7 +34,6 @@ final class Relay {
         void giveBack(Upstream upstream);
     }
 
-    private static final int BUFFER_BYTES = 32_768;
     private static final Set<String> OURS =
             Set.of("api-version", "docker-experimental", "ostype", "server", "date");
     private static final Set<HttpHeader> HOP_BY_HOP =
@@ -51,7 +51,7 @@ final class Relay {
     private final boolean repeatable;
     private volatile boolean clientGone;
     private boolean confirmsEnd;
-    private ResponseReader.Part out;
+    private Call.Part out;
     private @Nullable String streamType;
     private @Nullable BooleanSupplier expected;
 
@@ -82,7 +82,7 @@ final class Relay {
     }
 
     /// Replaces the way in which the body of the response is written to the client.
-    Relay writingTo(ResponseReader.Part writer) {
+    Relay writingTo(Call.Part writer) {
         out = writer;
         return this;
     }
@@ -109,39 +109,32 @@ final class Relay {
 
     void run() throws IOException, InterruptedException {
         exchange.mayBeSilent();
-        RetainableByteBuffer pooled =
-                exchange.request().getComponents().getByteBufferPool().acquire(BUFFER_BYTES, true);
-        try {
-            ByteBuffer buffer = pooled.getByteBuffer();
-            Upstream idle = repeatable ? dialer.idle() : null;
-            if (idle == null || !answered(idle, buffer, true)) {
-                answered(dialer.dial(), buffer, false);
-            }
-        } finally {
-            pooled.release();
+        Upstream idle = repeatable ? dialer.idle() : null;
+        if (idle == null || !answered(idle, true)) {
+            answered(dialer.dial(), false);
         }
     }
 
     /// @return false if the connection was stale, so that the request was not processed
-    private boolean answered(Upstream upstream, ByteBuffer buffer, boolean mayBeStale)
+    private boolean answered(Upstream upstream, boolean mayBeStale)
             throws IOException, InterruptedException {
-        BufferUtil.clear(buffer);
-        ResponseReader response = new ResponseReader(upstream, buffer, is("HEAD"));
+        var call = new Call(upstream, head);
         boolean keep = false;
         try {
+            HttpResponse response;
             try (Watchdog _ = expected == null ? null : new Watchdog(upstream, expected)) {
-                upstream.write(head.bytes());
-                body.send(upstream, () -> exchange.whenClientGone(() -> hangUp(upstream)));
-                response.readHead();
+                call.sendHead();
+                body.send(call, () -> exchange.whenClientGone(() -> hangUp(upstream)));
+                response = call.readHead();
             } catch (IOException e) {
                 if (mayBeStale
-                        && !response.anyByte()
+                        && !call.anyByte()
                         && (expected == null || expected.getAsBoolean())) {
                     return false;
                 }
                 throw broken(e);
             }
-            keep = copy(upstream, response, buffer);
+            keep = copy(upstream, call, response);
         } finally {
             body.stop();
             if (!keep) {
@@ -175,35 +168,36 @@ final class Relay {
     }
 
     /// @return whether the connection stays open: pooled, or as a hijacked stream
-    private boolean copy(Upstream upstream, ResponseReader response, ByteBuffer buffer)
+    private boolean copy(Upstream upstream, Call call, HttpResponse response)
             throws IOException, InterruptedException {
         if (isHijack(response)) {
-            hijack(upstream, response, buffer);
+            hijack(upstream, call, response);
             return true;
         }
-        exchange.response().setStatus(response.status());
+        exchange.response().setStatus(response.getCode());
         copyHeaders(response);
-        if (response.field(HttpHeader.CONTENT_LENGTH) == null && response.status() >= 200) {
+        if (!response.containsHeader(HttpHeaders.CONTENT_LENGTH)) {
             exchange.beginChunks(); // sends the head even if the log is silent
         }
-        response.readBody(out);
+        call.readBody(response, out);
         body.stop();
         exchange.finish();
-        if (repeatable && response.reusable() && !clientGone) {
+        if (repeatable && call.reusable(response) && !clientGone) {
             dialer.giveBack(upstream);
             return true;
         }
         return false;
     }
 
-    private void copyHeaders(ResponseReader response) {
+    private void copyHeaders(HttpResponse response) {
         HttpFields.Mutable headers = exchange.response().getHeaders();
-        for (HttpField field : response.fields()) {
+        for (Header header : response.getHeaders()) {
+            var field = new HttpField(header.getName(), header.getValue());
             if (isEndToEnd(field)) {
                 headers.add(field);
             }
         }
-        if (streamType != null && (response.status() == 200 || response.status() == 101)) {
+        if (streamType != null && (response.getCode() == 200 || response.getCode() == 101)) {
             headers.put(HttpHeader.CONTENT_TYPE, streamType);
         }
     }
@@ -214,45 +208,44 @@ final class Relay {
                 && !OURS.contains(field.getLowerCaseName());
     }
 
-    private boolean isHijack(ResponseReader response) {
-        if (response.status() == 101) {
+    private boolean isHijack(HttpResponse response) {
+        if (response.getCode() == 101) {
             return true;
         }
-        String type = response.field(HttpHeader.CONTENT_TYPE);
-        return response.status() == 200
+        Header type = response.getFirstHeader(HttpHeaders.CONTENT_TYPE);
+        return response.getCode() == 200
                 && is("POST")
                 && type != null
-                && type.startsWith("application/vnd.docker.")
-                && response.field(HttpHeader.CONTENT_LENGTH) == null
-                && !response.chunked();
+                && type.getValue().startsWith("application/vnd.docker.")
+                && !response.containsHeader(HttpHeaders.CONTENT_LENGTH)
+                && !response.containsHeader(HttpHeaders.TRANSFER_ENCODING);
     }
 
-    private void hijack(Upstream upstream, ResponseReader response, ByteBuffer buffer)
+    private void hijack(Upstream upstream, Call call, HttpResponse response)
             throws IOException, InterruptedException {
         body.stop();
         Request request = exchange.request();
-        exchange.response().setStatus(response.status());
+        exchange.response().setStatus(response.getCode());
         copyHeaders(response); // a WebSocket client needs Sec-WebSocket-Accept
         if (confirmsEnd) {
             exchange.with(OutputEnd.HEADER, "1");
         }
-        if (response.status() == 101) {
-            String protocol = response.field(HttpHeader.UPGRADE);
-            exchange.with("Upgrade", protocol == null ? "tcp" : protocol)
+        if (response.getCode() == 101) {
+            Header protocol = response.getFirstHeader(HttpHeaders.UPGRADE);
+            exchange.with("Upgrade", protocol == null ? "tcp" : protocol.getValue())
                     .with("Connection", "Upgrade");
         } else {
             exchange.with("Connection", "close");
             exchange.write(null); // else Jetty would add a Content-Length
         }
         var connection = request.getConnectionMetaData();
-        ByteBuffer early = ByteBuffer.wrap(BufferUtil.toArray(buffer));
         request.setAttribute(
                 HttpStream.UPGRADE_CONNECTION_ATTRIBUTE,
                 new HijackRelay(
                         connection.getConnection().getEndPoint(),
                         connection.getConnector().getExecutor(),
                         upstream,
-                        early,
+                        call.takeRest(),
                         confirmsEnd
                                 ? HijackRelay.Content.CONFIRMED_PROCESS
                                 : HijackRelay.Content.PROCESS));

@@ -3,17 +3,16 @@ package belt.http.relay;
 import belt.http.server.ClientRights;
 import belt.http.server.Exchange;
 import belt.spec.ApiError;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
+import org.apache.hc.core5.http.HttpResponse;
 import org.jspecify.annotations.Nullable;
 
 /// The Docker API of another machine. A request is sent over TLS with this side's certificate, and only to a server whose
@@ -82,28 +81,17 @@ public final class RemoteEngine {
             if (body != null) {
                 head.header("Transfer-Encoding", "chunked");
             }
-            upstream.write(head.bytes());
+            var call = new Call(upstream, head);
+            call.sendHead();
             if (body != null) {
-                sender = Thread.ofVirtual().name("engine-body").start(() -> copy(body, upstream));
+                sender = Thread.ofVirtual().name("engine-body").start(() -> copy(body, call));
             }
-            ByteBuffer buffer = ByteBuffer.allocate(8192).flip();
-            ResponseReader reader = new ResponseReader(upstream, buffer, false);
-            reader.readHead();
-            ByteArrayOutputStream line = new ByteArrayOutputStream();
-            reader.readBody(part -> {
-                while (part.hasRemaining()) {
-                    byte next = part.get();
-                    line.write(next);
-                    if (next == '\n') {
-                        each.accept(line.toByteArray());
-                        line.reset();
-                    }
-                }
-            });
-            if (line.size() > 0) {
-                each.accept(line.toByteArray());
+            HttpResponse response = call.readHead();
+            byte[] rest = call.readLines(response, each);
+            if (rest.length > 0) {
+                each.accept(rest);
             }
-            return reader.status();
+            return response.getCode();
         } finally {
             upstream.abandon();
             if (sender != null) {
@@ -112,27 +100,19 @@ public final class RemoteEngine {
         }
     }
 
-    private static void copy(InputStream body, Upstream to) {
+    private static void copy(InputStream body, Call to) {
         byte[] chunk = new byte[CHUNK_BYTES];
         try {
             for (int count = body.read(chunk); count >= 0; count = body.read(chunk)) {
-                if (count > 0) { // an empty chunk would end the body
-                    to.write(ascii(Integer.toHexString(count) + "\r\n"));
-                    to.write(ByteBuffer.wrap(chunk, 0, count));
-                    to.write(ascii("\r\n"));
-                }
+                to.send(ByteBuffer.wrap(chunk, 0, count));
             }
-            to.write(ascii("0\r\n\r\n"));
+            to.endBody();
         } catch (IOException e) {
             to.abandon(); // a body that broke off must not look complete
         } catch (RuntimeException e) {
             to.abandon(); // the server would wait for the rest
             throw e;
         }
-    }
-
-    private static ByteBuffer ascii(String text) {
-        return ByteBuffer.wrap(text.getBytes(StandardCharsets.US_ASCII));
     }
 
     /// Forwards a request and streams its response back, also of a connection that is upgraded.

@@ -3,7 +3,6 @@ package belt.http.relay;
 import belt.http.server.BodySource;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import org.eclipse.jetty.http.HttpFields;
 import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.io.Content;
@@ -14,7 +13,6 @@ import org.jspecify.annotations.Nullable;
 /// copied on its own thread, so that an early response or a build's output is not delayed.
 final class RequestBody {
     private static final long INLINE_LIMIT_BYTES = 64 << 10;
-    private static final ByteBuffer LAST_CHUNK = ascii("0\r\n\r\n").asReadOnlyBuffer();
 
     private final Request request;
     private final @Nullable ByteBuffer replacement;
@@ -51,9 +49,9 @@ final class RequestBody {
     /// Sends the body; a long one is copied in the background.
     ///
     /// @param atEnd runs once the whole body has been sent
-    void send(Upstream to, Runnable atEnd) throws IOException, InterruptedException {
+    void send(Call to, Runnable atEnd) throws IOException, InterruptedException {
         if (replacement != null) {
-            to.write(replacement.duplicate());
+            to.send(replacement.duplicate());
             atEnd.run();
         } else if (isEmpty()) {
             atEnd.run();
@@ -74,7 +72,7 @@ final class RequestBody {
         }
     }
 
-    private void pump(Upstream to, Runnable atEnd) {
+    private void pump(Call to, Runnable atEnd) {
         try {
             copy(to);
             atEnd.run();
@@ -95,42 +93,22 @@ final class RequestBody {
         }
     }
 
-    private void copy(Upstream to) throws IOException, InterruptedException {
+    private void copy(Call to) throws IOException, InterruptedException {
         BodySource source = new BodySource(request);
         boolean last = false;
         while (!last) {
             Content.Chunk chunk = source.next();
             try {
                 last = chunk.isLast();
-                write(to, chunk.getByteBuffer());
+                to.send(chunk.getByteBuffer());
+                if (last) {
+                    to.endBody();
+                }
+            } catch (IOException e) {
+                throw new ServerStoppedReading(e);
             } finally {
                 chunk.release();
             }
         }
-        if (chunked) {
-            write(to, null);
-        }
-    }
-
-    private void write(Upstream to, @Nullable ByteBuffer part) throws IOException {
-        try {
-            if (part == null) {
-                to.write(LAST_CHUNK.duplicate());
-            } else if (!part.hasRemaining()) {
-                return; // an empty chunk would end the body
-            } else if (chunked) {
-                to.write(ascii(Integer.toHexString(part.remaining()) + "\r\n"));
-                to.write(part);
-                to.write(ascii("\r\n"));
-            } else {
-                to.write(part);
-            }
-        } catch (IOException e) {
-            throw new ServerStoppedReading(e);
-        }
-    }
-
-    private static ByteBuffer ascii(String text) {
-        return ByteBuffer.wrap(text.getBytes(StandardCharsets.US_ASCII));
     }
 }

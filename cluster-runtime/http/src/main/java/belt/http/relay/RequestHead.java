@@ -1,8 +1,8 @@
 package belt.http.relay;
 
-import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.util.Set;
+import org.apache.hc.core5.http.ClassicHttpRequest;
+import org.apache.hc.core5.http.message.BasicClassicHttpRequest;
 import org.eclipse.jetty.http.HttpField;
 import org.eclipse.jetty.http.HttpFields;
 import org.eclipse.jetty.http.HttpHeader;
@@ -25,14 +25,16 @@ final class RequestHead {
     /// What a manager says to another about a request that it forwards.
     private static final String OWN_PREFIX = "x-belt-";
 
-    private final StringBuilder text = new StringBuilder(512);
+    private final ClassicHttpRequest message;
 
     RequestHead(String method, String target) {
-        text.append(method).append(' ').append(target).append(" HTTP/1.1\r\nHost: docker\r\n");
+        // The shorter constructors would parse the target, and could change it.
+        message = new BasicClassicHttpRequest(method, null, null, target);
+        message.addHeader("Host", "docker");
     }
 
     RequestHead header(String name, String value) {
-        text.append(name).append(": ").append(value).append("\r\n");
+        message.addHeader(name, value);
         return this;
     }
 
@@ -51,7 +53,7 @@ final class RequestHead {
         return this;
     }
 
-    ByteBuffer bytes() {
-        return ByteBuffer.wrap((text + "\r\n").getBytes(StandardCharsets.ISO_8859_1));
+    ClassicHttpRequest message() {
+        return message;
     }
 }

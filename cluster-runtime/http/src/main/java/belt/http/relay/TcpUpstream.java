@@ -128,13 +128,20 @@ final class TcpUpstream implements Upstream {
     }
 
     @Override
-    public void write(ByteBuffer from) throws IOException {
+    public int write(ByteBuffer from) throws IOException {
+        int length = from.remaining();
         while (from.hasRemaining()) {
             int count = Math.min(outChunk.length, from.remaining());
             from.get(outChunk, 0, count);
             out.write(outChunk, 0, count);
         }
         out.flush();
+        return length;
+    }
+
+    @Override
+    public boolean isOpen() {
+        return !plain.isClosed();
     }
 
     @Override

@@ -39,10 +39,17 @@ final class UnixUpstream implements Upstream {
     }
 
     @Override
-    public void write(ByteBuffer from) throws IOException {
+    public int write(ByteBuffer from) throws IOException {
+        int length = from.remaining();
         while (from.hasRemaining()) {
             channel.write(from);
         }
+        return length;
+    }
+
+    @Override
+    public boolean isOpen() {
+        return channel.isOpen();
     }
 
     @Override
