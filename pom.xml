@@ -72,6 +72,7 @@
     <version.acme4j>4.0.0</version.acme4j>
     <version.aws>2.59.7</version.aws>
     <version.bouncycastle>1.87</version.bouncycastle>
+    <version.commons-compress>1.28.0</version.commons-compress>
     <version.digitalocean>2.17</version.digitalocean>
     <version.dnsjava>3.7.1</version.dnsjava>
     <version.docker-java>3.7.0</version.docker-java>
@@ -101,6 +102,7 @@
     <version.ratis>3.3.0</version.ratis>
     <version.slf4j>2.0.20</version.slf4j>
     <version.snakeyaml-engine>3.0.1</version.snakeyaml-engine>
+    <version.sqlite>3.53.4.0</version.sqlite>
     <version.sshd>2.15.0</version.sshd>
   </properties>
 
@@ -178,6 +180,8 @@
       <dependency><groupId>org.bouncycastle</groupId><artifactId>bcpkix-jdk18on</artifactId><version>${version.bouncycastle}</version></dependency>
       <dependency><groupId>org.bouncycastle</groupId><artifactId>bcprov-jdk18on</artifactId><version>${version.bouncycastle}</version></dependency>
       <dependency><groupId>org.shredzone.acme4j</groupId><artifactId>acme4j-client</artifactId><version>${version.acme4j}</version></dependency>
+      <dependency><groupId>org.apache.commons</groupId><artifactId>commons-compress</artifactId><version>${version.commons-compress}</version></dependency>
+      <dependency><groupId>org.xerial</groupId><artifactId>sqlite-jdbc</artifactId><version>${version.sqlite}</version></dependency>
       <dependency><groupId>software.amazon.awssdk</groupId><artifactId>bom</artifactId><version>${version.aws}</version><type>pom</type><scope>import</scope></dependency>
       <dependency>
         <groupId>com.myjeeva.digitalocean</groupId>

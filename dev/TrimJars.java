@@ -98,6 +98,9 @@ public final class TrimJars {
         if (name.startsWith("org/jline/")) {
             return name.matches(".*/(Linux|Linux-musl|Mac)/(x86_64|arm64)/.*");
         }
+        if (name.startsWith("org/sqlite/")) {
+            return name.startsWith("org/sqlite/native/Linux/" + arch + "/");
+        }
         String plain = name.toLowerCase(Locale.ROOT).replace('_', '-');
         boolean foreign =
                 List.of("win", "osx", "macos", "darwin", "kqueue", "sunos", "bsd", "aix").stream()

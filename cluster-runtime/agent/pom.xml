@@ -18,6 +18,8 @@
     <dependency><groupId>belt</groupId><artifactId>belt-engine</artifactId></dependency>
     <dependency><groupId>belt</groupId><artifactId>belt-linux</artifactId></dependency>
     <dependency><groupId>belt</groupId><artifactId>belt-overlay</artifactId></dependency>
+    <dependency><groupId>org.xerial</groupId><artifactId>sqlite-jdbc</artifactId></dependency>
+    <dependency><groupId>software.amazon.awssdk</groupId><artifactId>http-auth-aws</artifactId></dependency>
     <dependency><groupId>belt</groupId><artifactId>belt-core</artifactId><type>test-jar</type><scope>test</scope></dependency>
   </dependencies>
 
