@@ -21,7 +21,7 @@ class ArchitectureTest extends ArchitectureContract {
     /// What a module's package may import in addition to itself and to what every module may.
     private static final Map<String, List<String>> MAY_IMPORT =
             Map.ofEntries(
-                    entry("belt.core..", List.of("org.snakeyaml..")),
+                    entry("belt.core..", List.of("org.snakeyaml..", "org.apache.commons.compress..")),
                     entry("belt.net..", List.of()),
                     entry("belt.model..", List.of()),
                     entry("belt.spec..", List.of("belt.model..", "belt.net..")),
@@ -56,8 +56,7 @@ class ArchitectureTest extends ArchitectureContract {
                                     "belt.transport..",
                                     "belt.engine..",
                                     "belt.linux..",
-                                    "belt.net..",
-                                    "belt.overlay..")),
+                                    "belt.net..", "belt.overlay..", "org.sqlite..", "org.w3c.dom..", "org.xml.sax..", "software.amazon.awssdk..")),
                     entry(
                             "belt.http..",
                             and(
@@ -98,6 +97,8 @@ class ArchitectureTest extends ArchitectureContract {
         owner("belt.transport..", "io.netty..");
         owner("belt.engine..", "com.github.dockerjava..");
         owner("belt.pki..", "org.bouncycastle..");
+        owner("belt.core.tar..", "org.apache.commons.compress..");
+        owner("belt.agent.sqlite..", "org.sqlite..");
         owner("belt.control.https.acme..", "org.shredzone.acme4j..");
         owner("belt.linux..", "java.lang.foreign..");
     }

@@ -1,5 +1,21 @@
 package belt.agent.backup;
 
+import software.amazon.awssdk.utils.http.SdkHttpUtils;
+import software.amazon.awssdk.identity.spi.AwsSessionCredentialsIdentity;
+import software.amazon.awssdk.identity.spi.AwsCredentialsIdentity;
+import software.amazon.awssdk.http.auth.aws.signer.AwsV4HttpSigner;
+import software.amazon.awssdk.http.SdkHttpRequest;
+import software.amazon.awssdk.http.SdkHttpMethod;
+import software.amazon.awssdk.http.ContentStreamProvider;
+import org.xml.sax.helpers.DefaultHandler;
+import org.xml.sax.SAXException;
+import org.w3c.dom.Node;
+import org.w3c.dom.Document;
+import javax.xml.parsers.ParserConfigurationException;
+import javax.xml.parsers.DocumentBuilderFactory;
+import javax.xml.parsers.DocumentBuilder;
+import java.net.URLDecoder;
+import java.io.ByteArrayInputStream;
 import belt.core.BeltException;
 import belt.core.Deadline;
 import belt.core.Sha256;
@@ -32,10 +48,8 @@ import javax.crypto.spec.SecretKeySpec;
 /// key and the configuration; every job that finds that object completes the repository from it. Not thread-safe.
 final class S3Repository {
     private static final Pattern LOCATION =
-            Pattern.compile("s3:(?:(https?)://|//)?([\\w.:-]+)/([\\w.-]+)((?:/[\\w.-]+)*)/?");
-    private static final Pattern REGION = Pattern.compile("<Region>([\\w-]+)</Region>");
-    private static final DateTimeFormatter TIME =
-            DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss'Z'").withZone(ZoneOffset.UTC);
+            Pattern.compile(
+                    "s3:(?:(https?)://|//)?([\\w.:-]+|\\[[\\w:.]+](?::\\d+)?)/([\\w.-]+)((?:/(?!\\.\\.?(?:/|$))[^/]+)*)/?");
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final String DEFAULT_REGION = "us-east-1";
     private static final String SEED = "belt-seed";
@@ -47,28 +61,46 @@ final class S3Repository {
     private final InstantSource clock;
     private String region;
 
-    private S3Repository(Matcher location, Map<String, String> environment, InstantSource clock) {
-        this.bucket =
-                Objects.requireNonNullElse(location.group(1), "https")
-                        + "://"
-                        + location.group(2)
-                        + "/"
-                        + location.group(3);
-        this.prefix = location.group(4) + "/";
+    /// @param prefix begins and ends with a slash, and is not encoded
+    private S3Repository(
+            String bucket, String prefix, Map<String, String> environment, InstantSource clock) {
+        this.bucket = bucket;
+        this.prefix = prefix;
         this.environment = environment;
         this.clock = clock;
-        this.region = environment.getOrDefault("AWS_DEFAULT_REGION", DEFAULT_REGION);
+        String configured = environment.getOrDefault("AWS_DEFAULT_REGION", "");
+ this.region = configured.isBlank() ? DEFAULT_REGION : configured;
     }
 
     /// @return empty unless the location is in S3 and the environment has an access key
     static Optional<S3Repository> find(
             String location, Map<String, String> environment, InstantSource clock) {
-        Matcher parts = LOCATION.matcher(location);
-        return parts.matches()
-                        && environment.containsKey("AWS_ACCESS_KEY_ID")
-                        && environment.containsKey("AWS_SECRET_ACCESS_KEY")
-                ? Optional.of(new S3Repository(parts, environment, clock))
-                : Optional.empty();
+        Matcher parts = LOCATION.matcher(decode(location));
+        if (!parts.matches()
+                || environment.getOrDefault("AWS_ACCESS_KEY_ID", "").isBlank()
+                || environment.getOrDefault("AWS_SECRET_ACCESS_KEY", "").isBlank()) {
+            return Optional.empty();
+        }
+        String bucket =
+                "%s://%s/%s"
+                        .formatted(
+                                Objects.requireNonNullElse(parts.group(1), "https"),
+                                parts.group(2),
+                                parts.group(3));
+        return Optional.of(new S3Repository(bucket, parts.group(4) + "/", environment, clock));
+    }
+
+    /// restic reads a location with a scheme as a URL, and any other literally.
+    private static String decode(String location) {
+        if (!location.matches("s3:https?://.*")) {
+            return location;
+        }
+        try {
+            return URLDecoder.decode(
+                    location.replaceFirst("[?#].*", "").replace("+", "%2B"), StandardCharsets.UTF_8);
+        } catch (IllegalArgumentException _) {
+            return ""; // restic reports the malformed URL
+        }
     }
 
     /// @return false if the server cannot be used this way, so that restic has to create the repository
@@ -79,20 +111,20 @@ final class S3Repository {
                         .version(HttpClient.Version.HTTP_1_1)
                         .connectTimeout(TIMEOUT)
                         .build()) {
-            Optional<String> keys = findKeys(http);
+            Optional<Document> keys = findKeys(http);
             if (keys.isEmpty()) {
                 return false;
             }
-            if (!keys.get().contains("<Key>")) {
-                HttpResponse<byte[]> put = send(http, "PUT", prefix + SEED, codec.encode(own));
+            if (findText(keys.get(), "Key").isEmpty()) {
+                HttpResponse<byte[]> put = send(http, "PUT", object(SEED), codec.encode(own));
                 if (put.statusCode() == 400 || put.statusCode() == 501) {
                     return false;
                 }
                 require(put, 200, 412);
             }
             // The seed is read first: one that was written after the configuration must be ignored.
-            HttpResponse<byte[]> seed = require(send(http, "GET", prefix + SEED), 200, 404);
-            if (require(send(http, "GET", prefix + "config"), 200, 404).statusCode() == 404) {
+            HttpResponse<byte[]> seed = require(send(http, "GET", object(SEED)), 200, 404);
+            if (require(send(http, "GET", object("config")), 200, 404).statusCode() == 404) {
                 if (seed.statusCode() == 404) {
                     throw RepositoryOpener.configLost(bucket + prefix);
                 }
@@ -101,29 +133,29 @@ final class S3Repository {
                         send(
                                 http,
                                 "PUT",
-                                prefix + "keys/" + winner.keyName(),
+                                object("keys/" + winner.keyName()),
                                 winner.key().toArray()),
                         200,
                         412);
-                require(send(http, "PUT", prefix + "config", winner.config().toArray()), 200, 412);
+                require(send(http, "PUT", object("config"), winner.config().toArray()), 200, 412);
             }
             if (seed.statusCode() == 200) {
-                send(http, "DELETE", prefix + SEED);
+                send(http, "DELETE", object(SEED));
             }
             return true;
         }
     }
 
     /// Lists the repository's keys, and creates the bucket if it is missing.
-    private Optional<String> findKeys(HttpClient http) throws InterruptedException {
+    private Optional<Document> findKeys(HttpClient http) throws InterruptedException {
         String query =
                 "?list-type=2&prefix="
-                        + URLEncoder.encode(prefix.substring(1) + "keys/", StandardCharsets.UTF_8);
+                        + SdkHttpUtils.urlEncode(prefix.substring(1) + "keys/");
         try {
             HttpResponse<byte[]> list = send(http, "GET", query);
-            Matcher expected = REGION.matcher(text(list));
-            if (list.statusCode() != 200 && expected.find()) {
-                region = expected.group(1);
+            Optional<String> expected = parse(list).flatMap(error -> findText(error, "Region"));
+            if (list.statusCode() != 200 && expected.isPresent()) {
+                region = expected.get();
                 list = send(http, "GET", query);
             }
             if (list.statusCode() == 404) {
@@ -136,14 +168,36 @@ final class S3Repository {
                 send(http, "PUT", "", body.getBytes(StandardCharsets.UTF_8));
                 list = send(http, "GET", query);
             }
-            return list.statusCode() == 200 ? Optional.of(text(list)) : Optional.empty();
+            return list.statusCode() == 200 ? parse(list) : Optional.empty();
         } catch (IOException | IllegalArgumentException _) {
             return Optional.empty(); // restic may have a proxy or a CA that this client lacks
         }
     }
 
-    private static String text(HttpResponse<byte[]> response) {
-        return new String(response.body(), StandardCharsets.UTF_8);
+    /// @return empty if the body is not XML, such as the error page of a proxy
+    private static Optional<Document> parse(HttpResponse<byte[]> response) throws IOException {
+        try {
+            DocumentBuilderFactory factory = DocumentBuilderFactory.newDefaultNSInstance();
+            factory.setFeature("http://apache.org/xml/features/disallow-doctype-decl", true);
+            DocumentBuilder parser = factory.newDocumentBuilder();
+            parser.setErrorHandler(new DefaultHandler());
+            return Optional.of(parser.parse(new ByteArrayInputStream(response.body())));
+        } catch (SAXException _) {
+            return Optional.empty();
+        } catch (ParserConfigurationException e) {
+            throw new BeltException.Bug("the JDK's XML parser lacks a feature", e);
+        }
+    }
+
+    private static Optional<String> findText(Document document, String element) {
+        return Optional.ofNullable(document.getElementsByTagNameNS("*", element).item(0))
+                .map(Node::getTextContent)
+                .filter(text -> !text.isBlank());
+    }
+
+    /// The encoded path of a file of the repository, relative to the bucket.
+    private String object(String name) {
+        return SdkHttpUtils.urlEncodeIgnoreSlashes(prefix + name);
     }
 
     private static HttpResponse<byte[]> require(
@@ -190,67 +244,42 @@ final class S3Repository {
         }
     }
 
-    /// Signs with AWS Signature Version 4.
     private HttpRequest.Builder signed(String method, URI uri, byte[] body) {
-        String time = TIME.format(clock.instant());
-        String hash = Sha256.ofBytes(body);
-        var headers = new TreeMap<>(Map.of("x-amz-content-sha256", hash, "x-amz-date", time));
-        Optional.ofNullable(environment.get("AWS_SESSION_TOKEN"))
-                .ifPresent(token -> headers.put("x-amz-security-token", token));
+        SdkHttpRequest unsigned =
+                SdkHttpRequest.builder().uri(uri).method(SdkHttpMethod.fromValue(method)).build();
+        SdkHttpRequest signed =
+                AwsV4HttpSigner.create()
+                        .sign(signing ->
+                                signing.identity(identity())
+                                        .request(unsigned)
+                                        .payload(ContentStreamProvider.fromByteArray(body))
+                                        .putProperty(AwsV4HttpSigner.SERVICE_SIGNING_NAME, "s3")
+                                        .putProperty(AwsV4HttpSigner.REGION_NAME, region)
+                                        .putProperty(AwsV4HttpSigner.DOUBLE_URL_ENCODE, false)
+                                        .putProperty(AwsV4HttpSigner.NORMALIZE_PATH, false)
+                                        .putProperty(
+                                                AwsV4HttpSigner.SIGNING_CLOCK,
+                                                clock.withZone(ZoneOffset.UTC)))
+                        .request();
         HttpRequest.Builder request =
                 HttpRequest.newBuilder(uri)
                         .timeout(TIMEOUT)
                         .method(method, HttpRequest.BodyPublishers.ofByteArray(body));
-        headers.forEach(request::header);
-        headers.put(
-                "host",
-                uri.getAuthority()
-                        .replaceFirst(uri.getScheme().equals("https") ? ":443$" : ":80$", ""));
-        String names = String.join(";", headers.keySet());
-        String canonical =
-                String.join(
-                        "\n",
-                        method,
-                        uri.getRawPath(),
-                        Objects.requireNonNullElse(uri.getRawQuery(), ""),
-                        headers.entrySet().stream()
-                                .map(each -> each.getKey() + ":" + each.getValue() + "\n")
-                                .collect(Collectors.joining()),
-                        names,
-                        hash);
-        List<String> scope = List.of(time.substring(0, 8), region, "s3", "aws4_request");
-        byte[] key =
-                ("AWS4" + environment.get("AWS_SECRET_ACCESS_KEY"))
-                        .getBytes(StandardCharsets.UTF_8);
-        for (String part : scope) {
-            key = hmac(key, part);
-        }
-        byte[] signature =
-                hmac(
-                        key,
-                        String.join(
-                                "\n",
-                                "AWS4-HMAC-SHA256",
-                                time,
-                                String.join("/", scope),
-                                Sha256.ofText(canonical)));
-        return request.header(
-                "Authorization",
-                "AWS4-HMAC-SHA256 Credential=%s/%s, SignedHeaders=%s, Signature=%s"
-                        .formatted(
-                                environment.get("AWS_ACCESS_KEY_ID"),
-                                String.join("/", scope),
-                                names,
-                                HexFormat.of().formatHex(signature)));
+        signed.forEachHeader((name, values) -> {
+            // The client sets the host itself.
+            if (!name.equalsIgnoreCase("Host")) {
+                values.forEach(value -> request.header(name, value));
+            }
+        });
+        return request;
     }
 
-    private static byte[] hmac(byte[] key, String text) {
-        try {
-            Mac mac = Mac.getInstance("HmacSHA256");
-            mac.init(new SecretKeySpec(key, "HmacSHA256"));
-            return mac.doFinal(text.getBytes(StandardCharsets.UTF_8));
-        } catch (GeneralSecurityException e) {
-            throw new BeltException.Bug("HMAC-SHA256 is not available", e);
-        }
+    private AwsCredentialsIdentity identity() {
+        String id = environment.getOrDefault("AWS_ACCESS_KEY_ID", "");
+        String secret = environment.getOrDefault("AWS_SECRET_ACCESS_KEY", "");
+        String token = environment.getOrDefault("AWS_SESSION_TOKEN", "");
+        return token.isBlank()
+                ? AwsCredentialsIdentity.create(id, secret)
+                : AwsSessionCredentialsIdentity.create(id, secret, token);
     }
 }

@@ -126,7 +126,7 @@ record SqliteLogs(Path data) {
                     throw new BackupFailure(
                             "the write-ahead log of "
                                     + database.getFileName()
-                                    + " has an unknown format; restore the snapshot with restic");
+                                    + " has an unknown format or belongs to another database; restore the snapshot with restic");
                 }
             }
         }

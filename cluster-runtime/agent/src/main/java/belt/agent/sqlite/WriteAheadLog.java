@@ -1,89 +1,100 @@
 package belt.agent.sqlite;
 
+import belt.core.Sha256;
 import java.io.IOException;
-import java.io.RandomAccessFile;
+import java.io.InputStream;
 import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.util.HashMap;
-import java.util.Map;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import org.sqlite.SQLiteConfig;
+import org.sqlite.SQLiteErrorCode;
 
-/// Checkpoints a SQLite write-ahead log without SQLite, which nodes do not have.
+/// Has SQLite apply a write-ahead log that is not next to its database.
 ///
-/// The log is a header and a series of frames, each with one page. A frame is valid if it has the header's salt and continues the running
-/// checksum. The last frame of a transaction has the new size of the database.
+/// SQLite gets a private directory with a hard link to the database and a copy of the log. The database therefore keeps its inode, which
+/// containers may have mounted, and a log or index that an application has next to it is neither read nor written.
 public final class WriteAheadLog {
     private static final int HEADER_BYTES = 32;
-    private static final int FRAME_HEADER_BYTES = 24;
-    private static final int MAX_PAGE_BYTES = 65536;
 
-    /// The lowest bit is set if checksums are calculated from big-endian words.
+    /// The lowest bit is the byte order of the checksums.
     private static final int MAGIC = 0x377f0682;
 
     private WriteAheadLog() {}
 
-    /// @return false if the log has an unknown format, in which case nothing is written
+    /// The caller ensures that nothing writes to the database. An interrupted call can be repeated.
+    ///
+    /// @return false if the log has an unknown format or does not fit the database, in which case nothing is written
     public static boolean apply(Path log, Path database) throws IOException {
-        try (var in = new RandomAccessFile(log.toFile(), "r");
-                var out = new RandomAccessFile(database.toFile(), "rw")) {
-            if (in.length() <= HEADER_BYTES) {
-                return true;
-            }
-            ByteBuffer header = ByteBuffer.wrap(read(in, 0, HEADER_BYTES));
-            int pageBytes = header.getInt(8);
-            if ((header.getInt(0) & ~1) != MAGIC
-                    || pageBytes < 512
-                    || pageBytes > MAX_PAGE_BYTES
-                    || Integer.bitCount(pageBytes) != 1) {
-                return false;
-            }
-            ByteOrder order =
-                    header.getInt(0) == MAGIC ? ByteOrder.LITTLE_ENDIAN : ByteOrder.BIG_ENDIAN;
-            long sum = checksum(0, header.slice(0, 24).order(order));
-            int frameBytes = FRAME_HEADER_BYTES + pageBytes;
-            // From the position of a page in the database to that in the log.
-            var transaction = new HashMap<Long, Long>();
-            for (long at = HEADER_BYTES; at + frameBytes <= in.length(); at += frameBytes) {
-                ByteBuffer frame = ByteBuffer.wrap(read(in, at, frameBytes));
-                sum = checksum(sum, frame.slice(0, 8).order(order));
-                sum = checksum(sum, frame.slice(FRAME_HEADER_BYTES, pageBytes).order(order));
-                long page = Integer.toUnsignedLong(frame.getInt(0));
-                if (page == 0
-                        || frame.getLong(8) != header.getLong(16)
-                        || frame.getLong(16) != sum) {
-                    break;
-                }
-                transaction.put((page - 1) * pageBytes, at + FRAME_HEADER_BYTES);
-                long pages = Integer.toUnsignedLong(frame.getInt(4));
-                if (pages > 0) {
-                    for (Map.Entry<Long, Long> each : transaction.entrySet()) {
-                        out.seek(each.getKey());
-                        out.write(read(in, each.getValue(), pageBytes));
-                    }
-                    out.setLength(pages * pageBytes);
-                    transaction.clear();
-                }
-            }
-            out.getFD().sync();
+        if (Files.size(log) <= HEADER_BYTES) {
             return true;
         }
-    }
-
-    private static byte[] read(RandomAccessFile file, long position, int length)
-            throws IOException {
-        var bytes = new byte[length];
-        file.seek(position);
-        file.readFully(bytes);
-        return bytes;
-    }
-
-    private static long checksum(long previous, ByteBuffer words) {
-        int first = (int) (previous >>> 32);
-        int second = (int) previous;
-        while (words.hasRemaining()) {
-            first += words.getInt() + second;
-            second += words.getInt() + first;
+        ByteBuffer header;
+        try (InputStream in = Files.newInputStream(log)) {
+            header = ByteBuffer.wrap(in.readNBytes(HEADER_BYTES));
         }
-        return ((long) first << 32) | Integer.toUnsignedLong(second);
+        // SQLite would discard the log without an error.
+        if ((header.getInt(0) & ~1) != MAGIC || Files.size(database) == 0) {
+            return false;
+        }
+        Path file = database.toRealPath();
+        Path directory =
+                file.resolveSibling(
+                        ".belt-checkpoint-" + Sha256.ofText(file.toString()).substring(0, 12));
+        remove(directory);
+        Files.createDirectory(
+                directory,
+                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+        try {
+            Path link = Files.createLink(directory.resolve("db"), file);
+            Path copy = Files.copy(log, directory.resolve("db-wal"));
+            try {
+                checkpoint(link, header.getInt(8));
+            } catch (SQLException e) {
+                // SQLite deletes a log once it has applied all of it, even if it cannot read the
+                // pages because they are encrypted.
+                boolean damaged = e.getErrorCode() == SQLiteErrorCode.SQLITE_CORRUPT.code;
+                if (damaged && Files.exists(copy)) {
+                    return false;
+                }
+                if (Files.exists(copy)) {
+                    throw new IOException("SQLite cannot update " + file + ": " + e.getMessage(), e);
+                }
+            }
+            try (FileChannel written = FileChannel.open(link, StandardOpenOption.WRITE)) {
+                written.force(true);
+            }
+            return true;
+        } finally {
+            remove(directory);
+        }
+    }
+
+    /// Takes no locks, because a container that only reads the database holds one as long as it runs.
+    private static void checkpoint(Path database, int pageBytes) throws SQLException {
+        try (Connection connection =
+                        new SQLiteConfig()
+                                .createConnection(
+                                        "jdbc:sqlite:" + database.toUri() + "?vfs=unix-none");
+                Statement statement = connection.createStatement()) {
+            statement.execute("PRAGMA locking_mode=EXCLUSIVE");
+            // An encrypted database does not reveal its page size.
+            statement.execute("PRAGMA page_size=" + pageBytes);
+            statement.execute("PRAGMA wal_checkpoint(TRUNCATE)");
+        }
+    }
+
+    private static void remove(Path directory) throws IOException {
+        if (Files.isDirectory(directory, LinkOption.NOFOLLOW_LINKS)) {
+            Files.deleteIfExists(directory.resolve("db-wal"));
+            Files.deleteIfExists(directory.resolve("db"));
+        }
+        Files.deleteIfExists(directory);
     }
 }

@@ -38,6 +38,9 @@ class SharedRepositoryIT {
         S3_CURRENT
     }
 
+    /// The repository's prefix as a request spells it. Each of the three characters must be encoded for the signature.
+    private static final String PREFIX = "/shop%2Beu%40a%20b";
+
     private static SeaweedServer s3;
 
     @TempDir Path directory;
@@ -68,7 +71,7 @@ class SharedRepositoryIT {
                 new DirectoryJob(
                         directory,
                         inS3(setup)
-                                ? "s3:" + s3.url() + bucket + "/shop"
+                                ? "s3:" + s3.url() + bucket + "/shop+eu@a%20b"
                                 : directory.resolve("repository").toString(),
                         Map.of(
                                 "PATH",
@@ -149,11 +152,11 @@ class SharedRepositoryIT {
             s3.request("PUT", bucket, Path.of("/dev/null"));
             s3.request(
                     "PUT",
-                    bucket + "/shop/belt-seed",
+                    bucket + PREFIX + "/belt-seed",
                     Files.write(
                             directory.resolve("seed"),
                             RecordCodec.of(RepositoryOpener.Seed.class).encode(seed)));
-            s3.request("PUT", bucket + "/shop/keys/" + seed.keyName(), key);
+            s3.request("PUT", bucket + PREFIX + "/keys/" + seed.keyName(), key);
         } else {
             Files.move(repository.resolve("config"), repository.resolve("keys/config"));
         }
@@ -161,7 +164,7 @@ class SharedRepositoryIT {
         second.open();
         assertThat(second.status.repositoryId()).isEqualTo(first.status.repositoryId());
         if (inS3(setup)) {
-            s3.request("DELETE", bucket + "/shop/config", Path.of("/dev/null"));
+            s3.request("DELETE", bucket + PREFIX + "/config", Path.of("/dev/null"));
         } else {
             Files.delete(repository.resolve("config"));
         }

@@ -157,7 +157,7 @@ public final class TarOutput {
     }
 
     /// The field of the sum itself counts as blanks.
-    static int checksum(byte[] header) {
+    private static int checksum(byte[] header) {
         int sum = 0;
         for (int i = 0; i < BLOCK; i++) {
             sum += i >= 148 && i < 156 ? ' ' : header[i] & 0xff;

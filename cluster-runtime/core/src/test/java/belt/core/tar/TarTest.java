@@ -96,6 +96,40 @@ class TarTest {
     }
 
     @Test
+    void knowsWhereTheContentOfAnEntryBegins() throws IOException {
+        byte[] archive = sample();
+        var tar = new TarInput(new ByteArrayInputStream(archive));
+        var found = new StringBuilder();
+        while (tar.nextFile().isPresent()) {
+            found.append((char) archive[(int) tar.contentOffset()]);
+        }
+        assertThat(found).hasToString("ab");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"gnu", "pax"})
+    void readsPastSparseFilesAndHardLinks(String format) throws Exception {
+        byte[] archive =
+                run(
+                        "for i in $(seq 30); do truncate -s ${i}00K holes; printf x >>holes; done; printf a >a; ln a b; printf z >z;"
+                                + " tar -cS --format=%s holes a b z".formatted(format));
+        assertThat(files(archive)).containsEntry("a", "a").containsEntry("z", "z").doesNotContainKey("b");
+    }
+
+    @Test
+    void refusesOtherFilesAndHeadersThatWouldFillTheMemory() throws Exception {
+        var huge = new ByteArrayOutputStream();
+        var tar = new TarOutput(huge);
+        tar.file("n".repeat(100_000), new byte[0]);
+        tar.finish();
+        byte[] damaged = sample();
+        damaged[0] ^= 1;
+        for (byte[] archive : List.of(huge.toByteArray(), damaged, run("seq 1000"))) {
+            assertThatThrownBy(() -> files(archive)).hasMessage("it is not a complete tar archive");
+        }
+    }
+
+    @Test
     void anArchiveThatIsCutOffIsNoWholeOne() throws IOException {
         byte[] whole = sample();
         for (int length = 0; length < whole.length - 512; length += 64) {

@@ -72,7 +72,7 @@ class ExtractionTest {
         Path backup = Files.writeString(root.resolve("copy"), "yesterday");
         tar.file("dump", new byte[5000]);
         assertThatThrownBy(() -> extract(Arrays.copyOf(bytes.toByteArray(), 2000)))
-                .isInstanceOf(EOFException.class);
+                .isInstanceOf(IOException.class).hasMessageContaining("Truncated");
         assertThat(backup).hasContent("yesterday");
         assertThat(root.toFile().list()).containsExactly("copy");
     }
