@@ -3,6 +3,7 @@ package belt.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import belt.agent.describe.NodeDescriber;
+import belt.client.ServiceSummary;
 import belt.daemon.testkit.Await;
 import belt.daemon.testkit.FakeTask;
 import belt.daemon.testkit.TestCluster;
@@ -13,6 +14,7 @@ import belt.model.ServiceVolumes;
 import belt.model.setting.BackupSettings;
 import belt.model.setting.KeepPolicy;
 import belt.model.setting.RecoveryPolicy;
+import belt.operations.data.volume.BackupJob;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -97,6 +99,21 @@ class ComposeBackupsTest {
                 .filteredOn(each -> each.keep() == 5)
                 .extracting(BackupSettings::volume)
                 .containsExactlyInAnyOrder("shop_rows", "shop_mail");
+    }
+
+    @Test
+    void theScriptOfAnEarlierReleaseIsNoReasonToUpdateAJob() throws IOException {
+        write(
+                "volumes: {rows: {x-belt: *saved}}\nservices: {db: {image: hello, volumes: ['rows:/rows']}}\n");
+        compose(0, "up -d");
+        ServiceSummary job = BackupJob.require(cluster.api(), "shop_rows").service();
+        assertThat(job.spec().command()).containsExactly("belt-backup");
+        cluster.api()
+                .services()
+                .change(job.name(), spec -> spec.withCommand(List.of("sh", "-c", "restic backup")));
+
+        compose(0, "up -d --plan");
+        assertThat(run.out + run.err).contains("unchanged: 1 network, 1 secret, 2 services");
     }
 
     @Test

@@ -238,7 +238,7 @@ public final class Agent implements AutoCloseable {
 
         @Override
         public void connected(SessionMessage.Welcome welcome) {
-            claims.connected(welcome);
+            claims.connected();
             tasks.proceed();
             listener.connected(welcome);
             listener.roleWanted(welcome.role());

@@ -13,7 +13,7 @@ import java.util.Optional;
 /// @param pruneError why expired snapshots remain
 /// @param hookSkipped whether the snapshot was taken without its `before` command
 /// @param provenAt the time of the last snapshot that passed a restore drill
-/// @param conditions those of the snapshot; empty if an older version took it
+/// @param conditions those of the snapshot; empty if it does not record them
 public record BackupSummary(
         String volume,
         String repository,

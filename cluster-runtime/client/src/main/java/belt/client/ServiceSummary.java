@@ -5,6 +5,7 @@ import belt.model.NetworkAttachment;
 import belt.model.ServiceMode;
 import belt.model.ServiceSpec;
 import belt.model.UpdateStatus;
+import belt.model.backup.BackupJobMigration;
 import belt.model.schedule.Schedule;
 import belt.spec.json.SpecCodec;
 import java.time.Instant;
@@ -45,7 +46,8 @@ public record ServiceSummary(
 
     /// Decodes a service object of the API.
     public static ServiceSummary of(JsonObject service) {
-        ServiceSpec spec = Specs.decode(SpecCodec.SERVICE, service.object("Spec"));
+        ServiceSpec spec =
+                BackupJobMigration.apply(Specs.decode(SpecCodec.SERVICE, service.object("Spec")));
         boolean counted = service.has("ServiceStatus");
         return new ServiceSummary(
                 service.text("ID"),

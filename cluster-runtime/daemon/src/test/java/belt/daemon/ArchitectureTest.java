@@ -21,7 +21,9 @@ class ArchitectureTest extends ArchitectureContract {
     /// What a module's package may import in addition to itself and to what every module may.
     private static final Map<String, List<String>> MAY_IMPORT =
             Map.ofEntries(
-                    entry("belt.core..", List.of("org.snakeyaml..", "org.apache.commons.compress..")),
+                    entry(
+                            "belt.core..",
+                            List.of("org.snakeyaml..", "org.apache.commons.compress..")),
                     entry("belt.net..", List.of()),
                     entry("belt.model..", List.of()),
                     entry("belt.spec..", List.of("belt.model..", "belt.net..")),
@@ -56,7 +58,12 @@ class ArchitectureTest extends ArchitectureContract {
                                     "belt.transport..",
                                     "belt.engine..",
                                     "belt.linux..",
-                                    "belt.net..", "belt.overlay..", "org.sqlite..", "org.w3c.dom..", "org.xml.sax..", "software.amazon.awssdk..")),
+                                    "belt.net..",
+                                    "belt.overlay..",
+                                    "org.sqlite..",
+                                    "org.w3c.dom..",
+                                    "org.xml.sax..",
+                                    "software.amazon.awssdk..")),
                     entry(
                             "belt.http..",
                             and(

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /// @param origin the project directory from which this version was first shipped; empty if unknown
 /// @param dataPaths paths in the volume that are databases or declared as data, which updates leave alone once they are seeded
 /// @param filePaths paths in the volume that are declared as files, where a change in the project replaces a container's change
-/// @param shipment null for a read-only bind without untracked files, and if an older version deployed the mount
+/// @param shipment null if none was recorded, as for a read-only bind without untracked files
 public record ProjectMount(
         String source,
         String image,
@@ -56,7 +56,7 @@ public record ProjectMount(
         return new ProjectMount(source, image, seedOnly, origin, dataPaths, filePaths, other);
     }
 
-    /// Whether version 0.3.0 would have filled a volume with this name only once.
+    /// Whether the name says that the volume was filled only once, unless its own record says otherwise.
     public static boolean isDataVolume(String volume) {
         return volume.contains(VOLUME_INFIX + "data-");
     }

@@ -16,7 +16,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// What the user wants to run.
@@ -262,16 +261,7 @@ public record ServiceSpec(
 
     /// What it backs up and how, if it is a valid backup job.
     public Optional<BackupSettings> backup() {
-        return settings.backupVolume()
-                .filter(_ -> exec())
-                .flatMap(volume ->
-                        BackupSettings.findInScriptArguments(
-                                        volume,
-                                        Stream.concat(
-                                                        command().stream(),
-                                                        container().args().stream())
-                                                .toList())
-                                .or(settings.backup()::find));
+        return settings.backupVolume().filter(_ -> exec()).flatMap(_ -> settings.backup().find());
     }
 
     public Claims claims() {

@@ -52,7 +52,7 @@ public record VolumeWriters(
                                                 || mount.source().equals(writer.source() + "/")));
     }
 
-    /// Whether the service's project and the writer shared the data under an earlier version. An upgrade must not lock either of them out.
+    /// Whether the service's project and the writer shared the data before the node enforced the rule, which must not lock either of them out.
     public boolean sharedBefore(ServiceVolumes service, VolumeWriter writer) {
         return isPreexisting(writer) && isPreexisting(counterpart(service, writer));
     }

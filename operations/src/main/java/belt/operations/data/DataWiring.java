@@ -13,7 +13,6 @@ import belt.operations.data.volume.BackupRepository;
 import belt.operations.data.volume.ClaimedVolume;
 import belt.operations.data.volume.DiskContents;
 import belt.operations.data.volume.GroupMove;
-import belt.operations.data.volume.LegacyRestore;
 import belt.operations.data.volume.MoveNode;
 import belt.operations.data.volume.NodeRecovery;
 import belt.operations.data.volume.PowerCheck;
@@ -99,7 +98,6 @@ public final class DataWiring {
                 access.apis(),
                 this::handover,
                 this::repository,
-                legacyRestore(),
                 mover(),
                 context.out(),
                 job,
@@ -163,24 +161,7 @@ public final class DataWiring {
     }
 
     private MoveNode moveNode(NodeSummary node, Machine machine, SshSession session) {
-        return new MoveNode(
-                access.apis(),
-                users(),
-                context.out(),
-                context.environment().clock(),
-                node,
-                machine,
-                session);
-    }
-
-    private LegacyRestore legacyRestore() {
-        return new LegacyRestore(
-                access.apis(),
-                access.ssh(),
-                convergence(),
-                this::handover,
-                this::moveNode,
-                context.out());
+        return new MoveNode(access.apis(), users(), context.out(), node, machine, session);
     }
 
     private VolumeUsers users() {

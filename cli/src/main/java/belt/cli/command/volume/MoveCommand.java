@@ -133,14 +133,11 @@ final class MoveCommand implements Command {
     private static List<ClaimedVolume> unsettled(
             Call call, List<ClaimedVolume> group, NodeSummary node) throws InterruptedException {
         ClusterClient manager = call.apis().manager().client();
-        boolean identities =
-                node.ready()
-                        && new DataWiring(context(call)).handover(group, node).supportsIdentities();
         var unsettled = new ArrayList<ClaimedVolume>();
         for (ClaimedVolume volume : group) {
             ClaimSummary claim = volume.claim();
             if (claim.version() == 0
-                    || (identities
+                    || (node.ready()
                             && (claim.identity() == null
                                     || ClaimMismatch.findNow(
                                                     claim,

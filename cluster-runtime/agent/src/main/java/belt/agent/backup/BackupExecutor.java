@@ -6,6 +6,7 @@ import belt.agent.task.Executor;
 import belt.agent.task.TaskWork;
 import belt.agent.volume.EngineVolumes;
 import belt.model.TaskId;
+import belt.model.backup.BackupJobMigration;
 import belt.model.backup.RepositoryRequest;
 import java.nio.file.Path;
 import java.time.InstantSource;
@@ -41,9 +42,8 @@ public final class BackupExecutor implements Executor, AutoCloseable {
 
     @Override
     public Controller controller(TaskWork work) {
-        boolean internal = RepositoryRequest.isJob(work.spec()) || work.spec().backup().isPresent();
-        // The previous version of beltd may have started the task as a process.
-        return internal && !processes.hasStarted(work.id())
+        return RepositoryRequest.isJob(work.spec())
+                        || BackupJobMigration.apply(work.spec()).backup().isPresent()
                 ? new BackupController(new BackupTask(host, work), running)
                 : processes.controller(work);
     }

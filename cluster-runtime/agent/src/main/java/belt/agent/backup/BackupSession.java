@@ -1,7 +1,6 @@
 package belt.agent.backup;
 
 import belt.api.Message;
-import belt.api.SessionMessage;
 import belt.api.VolumeMessage;
 import belt.core.Deadline;
 import belt.model.TaskId;
@@ -10,11 +9,11 @@ import belt.model.backup.BackupPlan;
 import belt.model.backup.RepositoryRequest;
 import belt.model.backup.SnapshotListing;
 import belt.model.backup.SnapshotPage;
-import belt.model.setting.BackupSettings;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -34,11 +33,9 @@ public final class BackupSession {
     private final Map<Long, CompletableFuture<VolumeMessage.BackupReply>> open =
             new ConcurrentHashMap<>();
     private volatile Predicate<Message> send = _ -> false;
-    private volatile boolean olderLeader;
 
     /// @param sender returns false if there is no session
-    public void connected(SessionMessage.Welcome welcome, Predicate<Message> sender) {
-        olderLeader = !welcome.acceptsVolumeReports();
+    public void connected(Predicate<Message> sender) {
         send = sender;
     }
 
@@ -47,8 +44,7 @@ public final class BackupSession {
     }
 
     RepositoryRequest requireRequest(TaskId task) throws IOException, InterruptedException {
-        return call(task, null, List.of(), null)
-                .map(VolumeMessage.BackupReply::request)
+        return Optional.ofNullable(call(task, null, List.of(), null).request())
                 .orElseThrow(() -> new BackupFailure("the leader has no request for this job"));
     }
 
@@ -59,13 +55,11 @@ public final class BackupSession {
         }
     }
 
-    BackupLeader leaderOf(TaskId task, BackupSettings settings) {
+    BackupLeader leaderOf(TaskId task) {
         return new BackupLeader() {
             @Override
             public BackupPlan plan() throws IOException, InterruptedException {
-                return call(task, null, List.of(), null)
-                        .map(VolumeMessage.BackupReply::plan)
-                        .orElse(BackupPlan.withoutLeader(settings));
+                return Objects.requireNonNull(call(task, null, List.of(), null).plan());
             }
 
             @Override
@@ -76,15 +70,13 @@ public final class BackupSession {
             @Override
             public Map<String, Boolean> running(List<String> lockOwners)
                     throws IOException, InterruptedException {
-                return call(task, null, lockOwners, null)
-                        .map(VolumeMessage.BackupReply::running)
-                        .orElse(Map.of());
+                return call(task, null, lockOwners, null).running();
             }
         };
     }
 
-    /// @return empty if the leader is too old for the call
-    private Optional<VolumeMessage.BackupReply> call(
+    /// @return a reply with a plan
+    private VolumeMessage.BackupReply call(
             TaskId task,
             @Nullable BackupEvent event,
             List<String> lockOwners,
@@ -93,9 +85,6 @@ public final class BackupSession {
         Deadline deadline = Deadline.in(LEADER_TIMEOUT);
         String error = "the node is not connected";
         do {
-            if (olderLeader) {
-                return Optional.empty();
-            }
             long number = numbers.incrementAndGet();
             var pending = new CompletableFuture<VolumeMessage.BackupReply>();
             open.put(number, pending);
@@ -105,7 +94,7 @@ public final class BackupSession {
                     VolumeMessage.BackupReply reply =
                             pending.get(REPLY_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
                     if (reply.plan() != null) {
-                        return Optional.of(reply);
+                        return reply;
                     }
                     error = reply.error();
                 }

@@ -4,11 +4,9 @@ import belt.agent.task.TaskWork;
 import belt.core.Deadline;
 import belt.core.shell.PackageScripts;
 import belt.model.StagedCopy;
-import belt.model.TaskOption;
 import belt.model.backup.BackupEvent;
+import belt.model.backup.BackupJobMigration;
 import belt.model.backup.BackupPlan;
-import belt.model.backup.BackupScope;
-import belt.model.backup.LegacyRepositoryJob;
 import belt.model.backup.RepositoryRequest;
 import belt.model.backup.SnapshotListing;
 import belt.model.backup.VolumeSnapshot;
@@ -37,9 +35,9 @@ record BackupTask(BackupHost host, TaskWork work) {
 
     void run() throws IOException, InterruptedException {
         Optional<RepositoryRequest> request =
-                hasStoredRequest()
+                RepositoryRequest.isJob(work.spec())
                         ? Optional.of(host.session().requireRequest(work.id()))
-                        : LegacyRepositoryJob.findRequest(work.spec());
+                        : Optional.empty();
         BackupSettings settings =
                 request.map(RepositoryRequest::settings).or(this::findBackup).orElseThrow();
         Programs programs = host.programs(work.id(), settings.timeout());
@@ -55,7 +53,7 @@ record BackupTask(BackupHost host, TaskWork work) {
                 > MAX_STARTS) {
             throw new BackupFailure("beltd exited " + MAX_STARTS + " times during this run");
         }
-        BackupPlan plan = leader(settings).plan();
+        BackupPlan plan = leader().plan();
         log("using repository " + settings.repository());
         programs.run("sh", "-c", PackageScripts.ensureProgram("restic").text())
                 .require("installing restic");
@@ -68,7 +66,7 @@ record BackupTask(BackupHost host, TaskWork work) {
                         programs.with(environment(settings, programs.scratch())),
                         settings,
                         plan.scope().lockOwner(work.node().id(), work.id()),
-                        leader(settings),
+                        leader(),
                         this::log);
         if (request.isEmpty()) {
             new RepositoryOpener(restic).open(plan, false);
@@ -91,11 +89,7 @@ record BackupTask(BackupHost host, TaskWork work) {
                         SnapshotCatalog.read(
                                 restic, List.of(settings.volume()), request.get().wantedId());
                 var listing = new SnapshotListing(plan.scope(), catalog.withoutFinishedUploads());
-                if (hasStoredRequest()) {
-                    host.session().report(work.id(), listing);
-                } else {
-                    LegacyRepositoryJob.toLog(listing).forEach(this::log);
-                }
+                host.session().report(work.id(), listing);
             }
             case FETCH -> fetch(restic, request.get().fetches());
             case NEW_REPOSITORY -> new RepositoryOpener(restic).open(plan, true);
@@ -115,43 +109,35 @@ record BackupTask(BackupHost host, TaskWork work) {
         }
     }
 
-    /// A new volume gets its identity shortly after its first task has started, unless the leader is too old for that.
+    /// A new volume gets its identity shortly after its first task has started.
     private void awaitIdentities(BackupPlan plan) throws InterruptedException {
-        if (!plan.scope().equals(BackupScope.UNKNOWN)) {
-            Deadline.in(IDENTITY_TIMEOUT)
-                    .await(
-                            Duration.ofSeconds(1),
-                            () ->
-                                    host.volumes().list().volumes().stream()
-                                            .noneMatch(each ->
-                                                    each.identity() == null
-                                                            && plan.volumes()
-                                                                    .contains(each.name())));
-        }
+        Deadline.in(IDENTITY_TIMEOUT)
+                .await(
+                        Duration.ofSeconds(1),
+                        () ->
+                                host.volumes().list().volumes().stream()
+                                        .noneMatch(each ->
+                                                each.identity() == null
+                                                        && plan.volumes().contains(each.name())));
     }
 
     void reportFailure(String error) throws InterruptedException {
         log(error);
         try {
-            Optional<BackupSettings> backup = findBackup();
-            if (backup.isPresent()) {
-                leader(backup.get()).report(new BackupEvent.Failed(host.clock().instant(), error));
+            if (findBackup().isPresent()) {
+                leader().report(new BackupEvent.Failed(host.clock().instant(), error));
             }
         } catch (IOException e) {
             log(BackupFailure.describe(e));
         }
     }
 
-    private boolean hasStoredRequest() {
-        return TaskOption.REPOSITORY_REQUEST.isSet(work.spec().container());
-    }
-
     private Optional<BackupSettings> findBackup() {
-        return work.spec().backup();
+        return BackupJobMigration.apply(work.spec()).backup();
     }
 
-    private BackupLeader leader(BackupSettings settings) {
-        return host.session().leaderOf(work.id(), settings);
+    private BackupLeader leader() {
+        return host.session().leaderOf(work.id());
     }
 
     private void log(String line) {

@@ -1,48 +1,38 @@
 package belt.agent.backup;
 
-import software.amazon.awssdk.utils.http.SdkHttpUtils;
-import software.amazon.awssdk.identity.spi.AwsSessionCredentialsIdentity;
-import software.amazon.awssdk.identity.spi.AwsCredentialsIdentity;
-import software.amazon.awssdk.http.auth.aws.signer.AwsV4HttpSigner;
-import software.amazon.awssdk.http.SdkHttpRequest;
-import software.amazon.awssdk.http.SdkHttpMethod;
-import software.amazon.awssdk.http.ContentStreamProvider;
-import org.xml.sax.helpers.DefaultHandler;
-import org.xml.sax.SAXException;
-import org.w3c.dom.Node;
-import org.w3c.dom.Document;
-import javax.xml.parsers.ParserConfigurationException;
-import javax.xml.parsers.DocumentBuilderFactory;
-import javax.xml.parsers.DocumentBuilder;
-import java.net.URLDecoder;
-import java.io.ByteArrayInputStream;
 import belt.core.BeltException;
 import belt.core.Deadline;
-import belt.core.Sha256;
 import belt.core.codec.RecordCodec;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.URI;
-import java.net.URLEncoder;
+import java.net.URLDecoder;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
-import java.util.HexFormat;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
+import javax.xml.parsers.DocumentBuilder;
+import javax.xml.parsers.DocumentBuilderFactory;
+import javax.xml.parsers.ParserConfigurationException;
+import org.w3c.dom.Document;
+import org.w3c.dom.Node;
+import org.xml.sax.SAXException;
+import org.xml.sax.helpers.DefaultHandler;
+import software.amazon.awssdk.http.ContentStreamProvider;
+import software.amazon.awssdk.http.SdkHttpMethod;
+import software.amazon.awssdk.http.SdkHttpRequest;
+import software.amazon.awssdk.http.auth.aws.signer.AwsV4HttpSigner;
+import software.amazon.awssdk.identity.spi.AwsCredentialsIdentity;
+import software.amazon.awssdk.identity.spi.AwsSessionCredentialsIdentity;
+import software.amazon.awssdk.utils.http.SdkHttpUtils;
 
 /// Creates a repository in S3 with a conditional write, which restic does not offer. The first job to write the object `belt-seed` decides the
 /// key and the configuration; every job that finds that object completes the repository from it. Not thread-safe.
@@ -69,7 +59,7 @@ final class S3Repository {
         this.environment = environment;
         this.clock = clock;
         String configured = environment.getOrDefault("AWS_DEFAULT_REGION", "");
- this.region = configured.isBlank() ? DEFAULT_REGION : configured;
+        this.region = configured.isBlank() ? DEFAULT_REGION : configured;
     }
 
     /// @return empty unless the location is in S3 and the environment has an access key
@@ -97,7 +87,8 @@ final class S3Repository {
         }
         try {
             return URLDecoder.decode(
-                    location.replaceFirst("[?#].*", "").replace("+", "%2B"), StandardCharsets.UTF_8);
+                    location.replaceFirst("[?#].*", "").replace("+", "%2B"),
+                    StandardCharsets.UTF_8);
         } catch (IllegalArgumentException _) {
             return ""; // restic reports the malformed URL
         }
@@ -149,8 +140,7 @@ final class S3Repository {
     /// Lists the repository's keys, and creates the bucket if it is missing.
     private Optional<Document> findKeys(HttpClient http) throws InterruptedException {
         String query =
-                "?list-type=2&prefix="
-                        + SdkHttpUtils.urlEncode(prefix.substring(1) + "keys/");
+                "?list-type=2&prefix=" + SdkHttpUtils.urlEncode(prefix.substring(1) + "keys/");
         try {
             HttpResponse<byte[]> list = send(http, "GET", query);
             Optional<String> expected = parse(list).flatMap(error -> findText(error, "Region"));

@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 /// The snapshots that belt has written to a repository, and the format of their tags.
 ///
 /// restic saves a snapshot even if files were unreadable, and tags can only be changed under an exclusive lock. A capture is therefore complete
-/// only if a tiny commit snapshot names it. Snapshots of older versions have just the volume as their tag, and count as complete.
+/// only if a tiny commit snapshot names it. A snapshot without a capture has just the volume as its tag, and counts as complete.
 ///
 /// @param snapshots oldest first
 /// @param commits the id of each capture's commit snapshot
@@ -220,7 +220,7 @@ record SnapshotCatalog(List<VolumeSnapshot> snapshots, Map<String, String> commi
             long bytes,
             long diskBytes,
             boolean ownDisk) {
-        // Until the volume has an identity, its snapshots continue those of older versions.
+        // Until the volume has an identity, its snapshots continue those without an owner.
         BackupScope scope = member.identity() == null ? BackupScope.UNKNOWN : plan.scope();
         String tags =
                 String.join(

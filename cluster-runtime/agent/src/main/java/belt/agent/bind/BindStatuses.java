@@ -120,8 +120,8 @@ public final class BindStatuses {
         List<Object> stamp = List.of(file.fileKey(), file.lastModifiedTime(), file.size());
         Summary summary = summaries.get(data);
         if (summary == null || !summary.stamp().equals(stamp)) {
-            Shipped shipped = Shipped.read(data);
-            ShipmentHistory history = shipped.historyOf(volume);
+            Shipped shipped = ShippedFile.read(data, volume);
+            ShipmentHistory history = shipped.history();
             List<BindStatus.Copy> copies =
                     shipped.entries().stream()
                             .filter(each ->

@@ -46,9 +46,9 @@ public record CommandOutputs(VolumeCatalog catalog, KeyedLocks locks, InstantSou
     static List<WrittenFiles.Entry> scan(Path data, String subpath, Instant since)
             throws IOException {
         var tree = new ConfinedTree(data);
-        Shipped last = Shipped.read(data);
+        Shipped last = ShippedFile.read(data, "");
         Map<String, TreeEntry> shipped = TreeUpdate.byPath(last.entries());
-        List<BindStatus.Copy> seen = last.history() == null ? List.of() : last.history().seen();
+        List<BindStatus.Copy> seen = last.history().seen();
         var found = new ArrayList<WrittenFiles.Entry>();
         var paths = new ArrayDeque<>(List.of(subpath));
         for (String parent : ConfinedTree.parents(subpath)) {
@@ -131,8 +131,8 @@ public record CommandOutputs(VolumeCatalog catalog, KeyedLocks locks, InstantSou
 
     static void addToBase(String volume, Path data, List<BindStatus.Copy> copies)
             throws IOException {
-        Shipped last = Shipped.read(data);
-        ShipmentHistory history = last.historyOf(volume);
+        Shipped last = ShippedFile.read(data, volume);
+        ShipmentHistory history = last.history();
         Map<String, TreeEntry> base = TreeUpdate.byPath(last.entries());
         var owners = new HashMap<>(history.copiedBack());
         var seen = new ArrayList<>(copies);

@@ -104,7 +104,8 @@ public final class ProjectFiles {
                     fill(
                             mount,
                             volume -> {
-                                if (Shipped.read(volume.data()).equals(Shipped.NONE)) {
+                                if (ShippedFile.read(volume.data(), mount.source())
+                                        .equals(Shipped.NONE)) {
                                     volume.provide(files, new FileUser("adoption", 0, false));
                                 }
                             });
@@ -216,7 +217,7 @@ public final class ProjectFiles {
         return tree.find(subpath(mount)).filter(PosixFileAttributes::isDirectory).isPresent();
     }
 
-    /// Version 0.3.0 mounted read-only files without a link.
+    /// A container that mounts a version directly, without a link, cannot get another one.
     private boolean canRelink(ProjectMount files, FileUser user)
             throws IOException, InterruptedException {
         Path content = unpack(files.image());
@@ -278,7 +279,7 @@ public final class ProjectFiles {
     private void reuseVersions(Staging staging) throws IOException {
         try (Stream<Path> versions = Files.list(directory)) {
             for (Path version : versions.filter(each -> !Files.isSymbolicLink(each)).toList()) {
-                staging.reuse(version, Shipped.read(version).entries());
+                staging.reuse(version, ShippedFile.read(version, "").entries());
             }
         }
     }

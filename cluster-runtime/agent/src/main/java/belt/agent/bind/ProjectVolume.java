@@ -40,8 +40,8 @@ record ProjectVolume(Path data, Layers layers, InstantSource clock) {
     /// Seeds the volume, or merges the mount's version into it unless a newer deployment has supplied another.
     void provide(ProjectMount mount, FileUser user) throws IOException, InterruptedException {
         seed(mount, user);
-        Shipped stored = Shipped.read(data);
-        Shipped last = stored.withHistory(stored.historyOf(mount.source()).withUser(mount));
+        Shipped stored = ShippedFile.read(data, mount.source());
+        Shipped last = stored.withHistory(stored.history().withUser(mount));
         Shipped next;
         if (mount.seedOnly() && stored.equals(Shipped.NONE)) {
             next = first(mount, user, List.of());
@@ -64,8 +64,7 @@ record ProjectVolume(Path data, Layers layers, InstantSource clock) {
     private static boolean lacksBase(Shipped last, ProjectMount mount, FileUser user) {
         return mount.filePaths().isEmpty()
                 && (last.equals(Shipped.NONE)
-                        || (last.historyOf(mount.source()).seedOnly()
-                                && last.findStart(user).isEmpty()));
+                        || (last.history().seedOnly() && last.findStart(user).isEmpty()));
     }
 
     /// Records a version without applying it, so that only later edits reach the volume.
@@ -92,7 +91,7 @@ record ProjectVolume(Path data, Layers layers, InstantSource clock) {
             }
             ConflictFile.write(data, conflicts);
             Shipped shipped = first(mount, user, base);
-            return shipped.withHistory(shipped.historyOf(mount.source()).withCopiedBack(originals));
+            return shipped.withHistory(shipped.history().withCopiedBack(originals));
         }
     }
 
@@ -118,7 +117,7 @@ record ProjectVolume(Path data, Layers layers, InstantSource clock) {
             }
             staging.sync();
             ShipmentHistory history =
-                    protectCopies(mount, last.historyOf(mount.source()), staging.entries(), before);
+                    protectCopies(mount, last.history(), staging.entries(), before);
             Set<String> stale = stalePaths(history, staging.entries());
             Set<String> removable =
                     mayRemove(mount, history) ? history.removableBy(mount) : Set.of();

@@ -1,20 +1,12 @@
 package belt.agent.bind;
 
-import belt.core.AtomicFile;
-import belt.core.codec.MalformedException;
-import belt.core.codec.RecordCodec;
-import belt.model.BindStatus;
 import belt.model.ProjectMount;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.LinkOption;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /// The record of what a volume has received. It is stored in the volume, so that it follows moves and restores.
 ///
@@ -25,7 +17,6 @@ import org.jspecify.annotations.Nullable;
 /// @param origin the project directory from which the last version came
 /// @param temporary whether a temporary user applied the version, and no service has been deployed with it since
 /// @param revision the {@link FileUser#revision} that applied the version
-/// @param history null in the records of version 0.3.0
 public record Shipped(
         String image,
         List<TreeEntry> entries,
@@ -34,13 +25,12 @@ public record Shipped(
         String origin,
         boolean temporary,
         long revision,
-        @Nullable ShipmentHistory history) {
+        ShipmentHistory history) {
     static final String FILE = "shipped";
     static final String RESTORED = "restored";
     static final Shipped NONE =
             new Shipped("", List.of(), List.of(), List.of(), "", false, 0, ShipmentHistory.EMPTY);
 
-    private static final RecordCodec<Shipped> CODEC = RecordCodec.of(Shipped.class);
     private static final int MAX_SERVICES = 200;
 
     public record Started(String service, String image, long revision) {}
@@ -48,17 +38,6 @@ public record Shipped(
     /// Identifies one deployment of a version.
     static String key(ProjectMount mount) {
         return mount.version() + (mount.shipment() == null ? "" : " " + mount.shipment().id());
-    }
-
-    static Shipped read(Path data) throws IOException {
-        if (!Files.isRegularFile(data.resolve(FILE), LinkOption.NOFOLLOW_LINKS)) {
-            return NONE;
-        }
-        try {
-            return CODEC.decode(Files.readAllBytes(data.resolve(FILE)));
-        } catch (NoSuchFileException | MalformedException _) {
-            return NONE;
-        }
     }
 
     /// Prevents the next start from removing what a snapshot has brought back. Ignores a volume that does not replace a bind.
@@ -72,24 +51,7 @@ public record Shipped(
     }
 
     void write(Path data) throws IOException {
-        AtomicFile.of(data.resolve(FILE)).write(CODEC.encode(this));
-    }
-
-    /// The history, which for a record of version 0.3.0 consists of its last version.
-    ShipmentHistory historyOf(String volume) {
-        return history != null
-                ? history
-                : new ShipmentHistory(
-                        ProjectMount.isDataVolume(volume),
-                        List.of(new ShipmentHistory.Version(image, List.of())),
-                        List.of(
-                                new ShipmentHistory.Listing(
-                                        "",
-                                        origin,
-                                        entries.stream().map(TreeEntry::path).toList())),
-                        List.of(new BindStatus.User("", "", origin)),
-                        Map.of(),
-                        List.of());
+        ShippedFile.write(data, this);
     }
 
     Optional<Started> findStart(FileUser user) {
@@ -107,8 +69,7 @@ public record Shipped(
         if (start.isPresent() && start.get().image().equals(key)) {
             return !temporary || user.revision() <= start.get().revision();
         }
-        ShipmentHistory known = historyOf(mount.source());
-        int index = known.indexOf(key);
+        int index = history.indexOf(key);
         if (index < 0) {
             return false;
         }
@@ -117,7 +78,7 @@ public record Shipped(
         }
         // Jobs have no revision. One that last ran with the current version was rolled back.
         return !temporary
-                && index < known.indexOf(image)
+                && index < history.indexOf(image)
                 && start.filter(each -> each.image().equals(image)).isEmpty();
     }
 

@@ -112,9 +112,4 @@ public final class ExecExecutor implements Executor, AutoCloseable {
     public void close() {
         watch.close();
     }
-
-    /// Whether a process was started for the task.
-    public boolean hasStarted(TaskId task) {
-        return taskFolder(task.value()).started();
-    }
 }

@@ -64,7 +64,8 @@ public final class WriteAheadLog {
                     return false;
                 }
                 if (Files.exists(copy)) {
-                    throw new IOException("SQLite cannot update " + file + ": " + e.getMessage(), e);
+                    throw new IOException(
+                            "SQLite cannot update " + file + ": " + e.getMessage(), e);
                 }
             }
             try (FileChannel written = FileChannel.open(link, StandardOpenOption.WRITE)) {

@@ -4,7 +4,6 @@ import belt.agent.problem.AgentProblem;
 import belt.agent.task.VolumeCheck;
 import belt.agent.timer.Timer;
 import belt.api.Message;
-import belt.api.SessionMessage;
 import belt.api.VolumeMessage;
 import belt.core.BeltException;
 import belt.core.Deadline;
@@ -40,12 +39,6 @@ public final class ClaimSync implements VolumeCheck, AutoCloseable {
     private static final Duration POLL = Duration.ofSeconds(30);
     private static final Duration WRITE_POLL = Duration.ofSeconds(1);
 
-    private enum Session {
-        CLOSED,
-        OLDER_LEADER,
-        OPEN
-    }
-
     private record Request(long number, CompletableFuture<VolumeMessage.VolumeClaims> reply) {}
 
     private final Supplier<NodeId> node;
@@ -60,7 +53,7 @@ public final class ClaimSync implements VolumeCheck, AutoCloseable {
     /// The leader repeats its questions. With a slow engine, a listing for each would delay the first answer.
     private final Set<Long> answering = ConcurrentHashMap.newKeySet();
 
-    private volatile Session session = Session.CLOSED;
+    private volatile boolean connected;
     private volatile boolean closed;
     private volatile @Nullable Request open;
 
@@ -86,13 +79,13 @@ public final class ClaimSync implements VolumeCheck, AutoCloseable {
         }
     }
 
-    public void connected(SessionMessage.Welcome welcome) {
-        session = welcome.acceptsVolumeReports() ? Session.OPEN : Session.OLDER_LEADER;
+    public void connected() {
+        connected = true;
         changed();
     }
 
     public void disconnected() {
-        session = Session.CLOSED;
+        connected = false;
         Request request = open;
         if (request != null) {
             request.reply().completeExceptionally(noLeader());
@@ -131,7 +124,7 @@ public final class ClaimSync implements VolumeCheck, AutoCloseable {
     @Override
     public void changed() {
         LocalVolumes volumes = disk;
-        if (session != Session.OPEN) {
+        if (!connected) {
             return;
         }
         if (volumes == null) {
@@ -144,7 +137,7 @@ public final class ClaimSync implements VolumeCheck, AutoCloseable {
     @Override
     public Set<String> verify(List<TaskVolume> volumes) throws InterruptedException {
         LocalVolumes local = disk;
-        if (local == null || session == Session.OLDER_LEADER) {
+        if (local == null) {
             return Set.of();
         }
         // On a thread of its own: stopping the task must not interrupt a change on the disk.
@@ -199,8 +192,7 @@ public final class ClaimSync implements VolumeCheck, AutoCloseable {
     private VolumeMessage.VolumeClaims report(NodeVolumes volumes) throws InterruptedException {
         var request = new Request(requests.incrementAndGet(), new CompletableFuture<>());
         open = request;
-        if (session != Session.OPEN
-                || !send.test(new VolumeMessage.VolumeReport(request.number(), volumes))) {
+        if (!connected || !send.test(new VolumeMessage.VolumeReport(request.number(), volumes))) {
             throw noLeader();
         }
         try {
@@ -224,10 +216,7 @@ public final class ClaimSync implements VolumeCheck, AutoCloseable {
                     if (!closed) {
                         inBackground(
                                 volumes,
-                                () ->
-                                        session == Session.OPEN
-                                                && !lock.isLocked()
-                                                && !isSettled(volumes));
+                                () -> connected && !lock.isLocked() && !isSettled(volumes));
                         schedulePoll(volumes);
                     }
                 });

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import belt.core.json.Json;
 import belt.model.backup.BackupScope;
-import belt.model.backup.LegacyRepositoryJob;
 import belt.model.backup.SnapshotListing;
 import belt.model.backup.VolumeSnapshot;
 import belt.model.setting.BackupSettings;
@@ -196,18 +195,6 @@ class SnapshotRulesTest {
         assertThat(latest(RESTORED, "a")).contains(own);
         add(RESTORED, "a");
         assertThat(latest(PRODUCTION, "a")).contains(own);
-    }
-
-    @Test
-    void aLongListingSurvivesTheLogAndATruncatedOneIsRejected() {
-        IntStream.range(0, 500).forEach(_ -> add(PRODUCTION, "a"));
-        var listing = new SnapshotListing(PRODUCTION, all);
-        assertThat(LegacyRepositoryJob.findListing(LegacyRepositoryJob.toLog(listing)))
-                .contains(listing);
-        assertThat(
-                        LegacyRepositoryJob.findListing(
-                                LegacyRepositoryJob.toLog(listing).subList(0, 2)))
-                .isEmpty();
     }
 
     @Test

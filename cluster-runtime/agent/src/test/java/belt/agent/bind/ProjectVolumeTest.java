@@ -56,6 +56,41 @@ class ProjectVolumeTest {
                 .provide(new ProjectMount("v", image, seedOnly), new FileUser(service, 1, false));
     }
 
+    /// The record as belt 0.3.0 declares it.
+    record WithoutHistory(
+            String image,
+            List<TreeEntry> entries,
+            List<TreeEntry> pending,
+            List<Shipped.Started> services,
+            String origin,
+            boolean temporary,
+            long revision) {}
+
+    @Test
+    void aRecordWithoutAHistoryStillTellsWhichFilesWereShipped() throws Exception {
+        start("web", layers.add("", "/kept=1", "/dropped=1"), false);
+        Shipped now = ShippedFile.read(data, "v");
+        Files.write(
+                data.resolve(Shipped.FILE),
+                RecordCodec.of(WithoutHistory.class)
+                        .encode(
+                                new WithoutHistory(
+                                        now.image(),
+                                        now.entries(),
+                                        List.of(),
+                                        now.services(),
+                                        "",
+                                        false,
+                                        1)));
+        Files.writeString(content.resolve("own"), "of the container");
+        assertThat(ShippedFile.read(data, "shop_bind-data-db").history().seedOnly()).isTrue();
+        assertThat(ShippedFile.read(data, "shop_bind-src").history().seedOnly()).isFalse();
+
+        start("web", layers.add("", "/kept=2"), false);
+        assertThat(content.toFile().list()).containsExactlyInAnyOrder("kept", "own");
+        assertThat(content.resolve("kept")).hasContent("2");
+    }
+
     @Test
     void seedsOnceAndCompletelyOrNotAtAll() throws Exception {
         String seed = layers.add("", "/a=1", "/b=2");
@@ -597,8 +632,8 @@ class ProjectVolumeTest {
                 first.source(),
                 data,
                 List.of(new BindStatus.Copy("content/lock", Sha256.ofText("new"), "laptop")));
-        Shipped stored = Shipped.read(data);
-        ShipmentHistory history = stored.historyOf(first.source());
+        Shipped stored = ShippedFile.read(data, first.source());
+        ShipmentHistory history = stored.history();
         stored.withHistory(
                         new ShipmentHistory(
                                 false,

@@ -17,6 +17,7 @@ import belt.model.TaskState;
 import belt.model.VolumeClaim;
 import belt.model.VolumeIdentity;
 import belt.model.backup.BackupEvent;
+import belt.model.backup.BackupJobMigration;
 import belt.model.backup.BackupPlan;
 import belt.model.backup.BackupScope;
 import belt.model.backup.BackupStatus;
@@ -193,10 +194,15 @@ public final class BackupOps {
     private Optional<BackupPlan> findPlan(
             View view, NodeId node, Task task, Optional<RepositoryRequest> request) {
         return request.map(RepositoryRequest::settings)
-                .or(() ->
-                        view.spec(task.serviceId(), task.specVersion())
-                                .flatMap(ServiceSpec::backup))
+                .or(() -> findSettings(view, task))
                 .map(settings -> plan(view, node, task, settings));
+    }
+
+    /// A task keeps the spec that it was created with, even if that predates the migration of its job.
+    private static Optional<BackupSettings> findSettings(View view, Task task) {
+        return view.spec(task.serviceId(), task.specVersion())
+                .map(BackupJobMigration::apply)
+                .flatMap(ServiceSpec::backup);
     }
 
     private static boolean isActive(Task task) {
@@ -275,15 +281,11 @@ public final class BackupOps {
                         .orElse(true);
     }
 
-    /// Whether an earlier run of the job has used the repository. Older nodes store no status.
+    /// Whether an earlier run of the job has used the repository, even if it stored no status.
     private static boolean wasUsed(View view, Task task, String repository) {
         return view.tasksOf(task.serviceId()).stream()
                 .filter(past -> past.state() == TaskState.COMPLETE)
-                .flatMap(past ->
-                        view
-                                .spec(past.serviceId(), past.specVersion())
-                                .flatMap(ServiceSpec::backup)
-                                .stream())
+                .flatMap(past -> findSettings(view, past).stream())
                 .anyMatch(past -> past.repository().equals(repository));
     }
 

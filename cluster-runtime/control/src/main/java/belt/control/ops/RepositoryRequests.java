@@ -2,8 +2,6 @@ package belt.control.ops;
 
 import belt.model.ServiceId;
 import belt.model.Task;
-import belt.model.TaskOption;
-import belt.model.backup.LegacyRepositoryJob;
 import belt.model.backup.RepositoryRequest;
 import belt.model.backup.SnapshotPage;
 import belt.store.Action;
@@ -19,10 +17,8 @@ public final class RepositoryRequests {
     /// Empty for other tasks, and until the client that created the job has stored its request.
     static Optional<RepositoryRequest> find(View view, Task task) {
         return view.spec(task.serviceId(), task.specVersion())
-                .flatMap(spec ->
-                        TaskOption.REPOSITORY_REQUEST.isSet(spec.container())
-                                ? view.find(RepositoryRequest.KIND, task.serviceId().value())
-                                : LegacyRepositoryJob.findRequest(spec));
+                .filter(RepositoryRequest::isJob)
+                .flatMap(_ -> view.find(RepositoryRequest.KIND, task.serviceId().value()));
     }
 
     static Action storing(ServiceId job, SnapshotPage page) {

@@ -140,8 +140,7 @@ record RecoveryRun(View view, StoredResource stored, VolumeRecovery recovery) {
                 TaskOption.REPOSITORY_REQUEST.addTo(
                         backup.withName(name)
                                 .withLabels(Map.of())
-                                .withConstraints(List.of("node.id==" + recovery.target().value()))
-                                .withCommand(List.of("false")));
+                                .withConstraints(List.of("node.id==" + recovery.target().value())));
         var id = new ServiceId(RandomId.next());
         var request =
                 new RepositoryRequest(

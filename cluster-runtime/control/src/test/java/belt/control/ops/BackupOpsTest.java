@@ -23,7 +23,6 @@ import belt.model.VolumeIdentity;
 import belt.model.backup.BackupEvent;
 import belt.model.backup.BackupPlan;
 import belt.model.backup.BackupScope;
-import belt.model.backup.LegacyRepositoryJob;
 import belt.model.backup.RepositoryRequest;
 import belt.model.backup.SnapshotListing;
 import belt.model.backup.SnapshotPage;
@@ -66,20 +65,16 @@ class BackupOpsTest {
     }
 
     private Task start(String volume, String repository, String service, String before) {
-        BackupSettings ofOlderVersion =
-                BackupSettings.findInScriptArguments(
-                                volume,
-                                List.of(
-                                        "sh",
-                                        "-c",
-                                        "",
-                                        "backup",
-                                        volume,
-                                        repository,
-                                        "3",
-                                        service,
-                                        before))
-                        .orElseThrow();
+        var settings =
+                new BackupSettings(
+                        volume,
+                        repository,
+                        3,
+                        service,
+                        before,
+                        BackupSettings.DEFAULT_BEFORE_TIMEOUT,
+                        before.isEmpty() ? BackupSettings.DEFAULT_MAX_PAUSE : Duration.ZERO,
+                        BackupSettings.DEFAULT_TIMEOUT);
         var task =
                 new TaskSpec(
                         TaskRuntime.EXEC,
@@ -95,7 +90,7 @@ class BackupOpsTest {
                 cluster.create(
                         new ServiceSpec(
                                 volume + "-backup",
-                                ofOlderVersion.labels(),
+                                settings.labels(),
                                 task,
                                 new ServiceMode.ReplicatedJob(1, 1),
                                 null,
@@ -197,16 +192,6 @@ class BackupOpsTest {
         assertThat(storedPages()).isEmpty();
         assertThat(send(task, null).request()).isNull();
         assertThat(send(concurrent, null).request()).isEqualTo(request);
-    }
-
-    @Test
-    void servesTheRequestOfAnOlderClient() {
-        RepositoryRequest request = listRequest();
-        ServiceSpec spec = ServiceSpec.ofProcess("list", List.of("false"));
-        ServiceId job = cluster.create(LegacyRepositoryJob.withRequest(spec, request));
-        cluster.settle();
-        assertThat(call(cluster.tasks(job).getFirst(), null).settings())
-                .isEqualTo(request.settings());
     }
 
     @Test

@@ -113,7 +113,10 @@ class TarTest {
                 run(
                         "for i in $(seq 30); do truncate -s ${i}00K holes; printf x >>holes; done; printf a >a; ln a b; printf z >z;"
                                 + " tar -cS --format=%s holes a b z".formatted(format));
-        assertThat(files(archive)).containsEntry("a", "a").containsEntry("z", "z").doesNotContainKey("b");
+        assertThat(files(archive))
+                .containsEntry("a", "a")
+                .containsEntry("z", "z")
+                .doesNotContainKey("b");
     }
 
     @Test

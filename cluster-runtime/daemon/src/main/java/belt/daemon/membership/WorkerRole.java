@@ -355,7 +355,7 @@ public final class WorkerRole implements AgentListener, AutoCloseable {
         warnings.connected();
         members.connected();
         trust.connected();
-        runtime.backups().ifPresent(each -> each.connected(welcome, this::send));
+        runtime.backups().ifPresent(each -> each.connected(this::send));
         images().ifPresent(ImageExchange::report);
         raft.announce(); // after a reconnect the leader may be another one
     }

@@ -11,7 +11,7 @@ public sealed interface BackupEvent {
 
     /// The snapshots are complete and the repository passed its check.
     ///
-    /// @param drop the first of {@link SnapshotListing#dropsBefore}; null if there is none, and from older nodes
+    /// @param drop the first of {@link SnapshotListing#dropsBefore}; null if there is none
     record Saved(List<VolumeSnapshot> snapshots, @Nullable SizeDrop drop) implements BackupEvent {
         public Saved(List<VolumeSnapshot> snapshots) {
             this(snapshots, null);

@@ -23,7 +23,7 @@ public record BackupPlan(
         boolean repositoryUsed,
         boolean mayCreate,
         boolean serviceStarting) {
-    /// @param identity that of the claim; null while a manager is too old to store it
+    /// @param identity that of the claim; null until the node has reported the volume
     /// @param skipsHook whether the `before` command cannot run because the operator has stopped or removed its service
     public record Member(
             BackupSettings settings, @Nullable VolumeIdentity identity, boolean skipsHook) {
@@ -34,19 +34,6 @@ public record BackupPlan(
         public String dataSet() {
             return identity == null ? "" : identity.id();
         }
-    }
-
-    /// The plan under a leader that is too old to supply one.
-    public static BackupPlan withoutLeader(BackupSettings settings) {
-        return new BackupPlan(
-                BackupScope.UNKNOWN,
-                false,
-                List.of(new Member(settings, null, false)),
-                "",
-                BackupStatus.initial(settings.repository()),
-                false,
-                true,
-                false);
     }
 
     public BackupSettings settings() {

@@ -39,7 +39,6 @@ public record RepositoryRequest(
 
     /// Whether the service exists to carry out a request.
     public static boolean isJob(ServiceSpec spec) {
-        return TaskOption.REPOSITORY_REQUEST.isSet(spec.container())
-                || LegacyRepositoryJob.findRequest(spec).isPresent();
+        return TaskOption.REPOSITORY_REQUEST.isSet(spec.container());
     }
 }

@@ -52,7 +52,7 @@ public record SnapshotListing(BackupScope scope, List<VolumeSnapshot> snapshots)
         boolean emptied =
                 capturedWith(newest).stream().allMatch(VolumeSnapshot::isEmpty)
                         && !complete.stream().allMatch(VolumeSnapshot::isEmpty);
-        // After a move to a node of an older version, the volume's snapshots have no data set.
+        // A later snapshot without a data set may have newer data of this volume.
         boolean overtaken =
                 !newest.dataSet().equals(dataSet)
                         && complete.stream()

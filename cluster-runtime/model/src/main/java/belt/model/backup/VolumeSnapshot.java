@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /// @param diskBytes the disk space that the files used; -1 if unknown
 /// @param complete whether the backup succeeded
 /// @param hookSkipped whether a `before` command of the capture did not run, so that its dump is older than the snapshot
-/// @param conditions null if an older version took or listed the snapshot
+/// @param conditions null if the snapshot does not record them
 public record VolumeSnapshot(
         String id,
         Instant time,
@@ -29,7 +29,7 @@ public record VolumeSnapshot(
         boolean complete,
         boolean hookSkipped,
         @Nullable Conditions conditions) {
-    /// Older versions read a volume of this size in one pass only without a pause.
+    /// A volume of this size is read in one pass only without a pause.
     private static final long SINGLE_PASS_BYTES = 32L << 20;
 
     /// @param paused whether the containers were paused, so that all files are from one moment
@@ -58,7 +58,7 @@ public record VolumeSnapshot(
 
     /// Why the files may be from different moments, as a clause about the snapshot; empty if a service can start on them.
     ///
-    /// @param settings the volume's present ones, which stand in for what an older version did not record
+    /// @param settings the volume's present ones, which stand in for conditions that were not recorded
     public Optional<String> findInconsistency(BackupSettings settings) {
         if (!complete) {
             return Optional.of("is not from a successful backup");
@@ -71,7 +71,7 @@ public record VolumeSnapshot(
                 : !conditions.paused()) {
             return Optional.of("was taken without a pause");
         }
-        // Older versions recommended pause: false together with a before command.
+        // A job with a before command may have run without a pause.
         return Optional.of(
                         "is from an older belt, which did not record whether it paused the service")
                 .filter(_ -> conditions == null && !settings.before().isEmpty());

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /// How a volume is backed up. The settings belong to the volume's backup job.
 ///
 /// @param repository a directory on the node, or a restic repository URL
-/// @param keep the number of backups to keep; 0 keeps all, which is what older versions must do if there are `periods`
+/// @param keep the number of backups to keep; 0 keeps all, unless there are `periods`
 /// @param service the service in whose container `before` runs
 /// @param before a shell command; empty for none
 /// @param maxPause how long containers may be paused; zero reads the files while they run
@@ -34,6 +34,9 @@ public record BackupSettings(
         boolean allowsOwnDisk) {
     /// The label that marks a backup job. Its value is the volume.
     public static final String LABEL = "belt.backup-of";
+
+    /// The command of every job. beltd does the work itself and never runs it, but the API requires a command of every process.
+    public static final List<String> COMMAND = List.of("belt-backup");
 
     /// The target of the job's secret with the repository password.
     public static final String PASSWORD = "password";
@@ -192,25 +195,5 @@ public record BackupSettings(
                 : new DrillSettings(
                         Cron.parse(value.apply("drill")).text(),
                         Duration.parse(value.apply("drill-timeout")));
-    }
-
-    /// Older versions of belt write `sh -c SCRIPT backup VOLUME REPOSITORY KEEP SERVICE BEFORE`, and do not update the labels.
-    public static Optional<BackupSettings> findInScriptArguments(
-            String volume, List<String> command) {
-        return command.size() == 9
-                        && command.get(3).equals("backup")
-                        && command.get(6).matches("[0-9]{1,18}")
-                ? Optional.of(
-                        new BackupSettings(
-                                volume,
-                                command.get(5),
-                                Long.parseLong(command.get(6)),
-                                command.get(7),
-                                command.get(8),
-                                DEFAULT_BEFORE_TIMEOUT,
-                                // Such a job relies on its dump, not on a pause.
-                                command.get(8).isEmpty() ? DEFAULT_MAX_PAUSE : Duration.ZERO,
-                                DEFAULT_TIMEOUT))
-                : Optional.empty();
     }
 }

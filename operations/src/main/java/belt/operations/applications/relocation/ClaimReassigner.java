@@ -66,22 +66,20 @@ public record ClaimReassigner(Apis apis, Reporter out, Convergence convergence) 
                 apis.machineNodes(nodes)
                         .find(reassignment.to())
                         .orElseGet(() -> manager.nodes().require(reassignment.to()));
-        if (nodes.stream().filter(NodeSummary::manager).allMatch(NodeSummary::knowsVolumes)) {
-            manager.volumes()
-                    .putClaims(
-                            claims.stream()
-                                    .map(claim ->
-                                            new ClaimChange(
-                                                    claim.volume(),
-                                                    claim.version(),
-                                                    new NodeId(target.id()),
-                                                    false,
-                                                    null,
-                                                    true))
-                                    .toList());
-        } else {
-            claims.forEach(claim -> manager.volumes().putClaim(claim, target, false));
-        }
+
+        manager.volumes()
+                .putClaims(
+                        claims.stream()
+                                .map(claim ->
+                                        new ClaimChange(
+                                                claim.volume(),
+                                                claim.version(),
+                                                new NodeId(target.id()),
+                                                false,
+                                                null,
+                                                true))
+                                .toList());
+
         claims.forEach(claim ->
                 out.say(
                         "volume %s is now claimed on %s, without the data from %s"

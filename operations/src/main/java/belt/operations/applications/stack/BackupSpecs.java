@@ -1,7 +1,5 @@
 package belt.operations.applications.stack;
 
-import belt.core.shell.PackageScripts;
-import belt.core.shell.ShellScript;
 import belt.model.FileReference;
 import belt.model.ServiceSpec;
 import belt.model.setting.BackupSettings;
@@ -11,9 +9,6 @@ import java.util.Optional;
 
 /// The parts of a service's spec that make it a backup job.
 public final class BackupSpecs {
-    /// `sh -c SCRIPT`.
-    private static final int SCRIPT_WORDS = 3;
-
     private BackupSpecs() {}
 
     /// @param settings for a mount, their volume is the mount's target until {@link MountBackups} has resolved it
@@ -22,40 +17,11 @@ public final class BackupSpecs {
                 .withClaims(
                         Claims.NONE.declaring(
                                 namesMount(settings) ? List.of() : List.of(settings.volume())))
-                .withCommand(commandForOlderNodes(settings));
+                .withCommand(BackupSettings.COMMAND);
     }
 
     static boolean namesMount(BackupSettings settings) {
         return settings.volume().startsWith("/");
-    }
-
-    /// The job's command, which only nodes of older versions run. Older clients read the volume and the repository from its arguments.
-    private static List<String> commandForOlderNodes(BackupSettings settings) {
-        return List.of(
-                "sh",
-                "-c",
-                PackageScripts.ensureProgram("restic")
-                        .then(ShellScript.load(BackupSpecs.class, "backup-on-older-node.sh"))
-                        .text(),
-                "backup-on-older-node",
-                settings.volume(),
-                settings.repository(),
-                settings.service(),
-                settings.before(),
-                Long.toString(settings.beforeTimeout().toSeconds()));
-    }
-
-    /// Versions of belt differ in how the script installs restic, which is no reason to update a job.
-    static ServiceSpec keepingScript(ServiceSpec live, ServiceSpec wanted) {
-        List<String> stored = live.container().command();
-        List<String> current = wanted.container().command();
-        boolean sameArguments =
-                findVolume(wanted).isPresent()
-                        && stored.size() == current.size()
-                        && stored.size() > SCRIPT_WORDS
-                        && stored.subList(SCRIPT_WORDS, stored.size())
-                                .equals(current.subList(SCRIPT_WORDS, current.size()));
-        return sameArguments ? wanted.withCommand(stored) : wanted;
     }
 
     /// The volume that a job backs up; empty for other services.

@@ -2,7 +2,6 @@ package belt.operations.data.volume;
 
 import belt.client.BackupSummary;
 import belt.client.ClusterClient;
-import belt.client.NodeSummary;
 import belt.client.ServiceSummary;
 import belt.client.TaskSummary;
 import belt.model.ServiceVolumes;
@@ -25,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 
 /// The state of a volume's backups, from their stored results and the tasks of their job.
 ///
-/// @param snapshot the last good snapshot of the volume's present data; empty if there is none, or an older node took it
+/// @param snapshot the last good snapshot of the volume's present data; empty if none is recorded
 /// @param time when the last good backup was made
 /// @param earlierTime when the last good backup was made, if the data was replaced since
 /// @param problem a sentence for the operator; empty if there is nothing to attend to
@@ -67,7 +66,7 @@ public record BackupHealth(
         INCONSISTENT,
         /// The snapshots are lost with the node.
         LOCAL,
-        /// An older version took the snapshot, and did not record what the two previous states depend on.
+        /// The snapshot does not record what the two previous states depend on.
         UNVERIFIED;
 
         public String word() {
@@ -96,10 +95,6 @@ public record BackupHealth(
                             volume.claim().identity(),
                             stored.stream()
                                     .filter(each -> each.volume().equals(volume.name()))
-                                    .filter(_ ->
-                                            volume.node()
-                                                    .map(NodeSummary::knowsVolumes)
-                                                    .orElse(true))
                                     .findFirst(),
                             manager.tasks().list(Map.of("service", List.of(job.service().id()))),
                             now));
@@ -137,7 +132,7 @@ public record BackupHealth(
                 identity == null
                         || result.dataSet().isEmpty()
                         || result.dataSet().equals(identity.id());
-        // Older nodes store no results.
+        // A job whose runs have stored no result is judged by its tasks.
         Optional<Instant> time =
                 stored.isPresent()
                         ? result.time()

@@ -5,8 +5,6 @@ import belt.client.NodeSummary;
 import belt.client.ServiceSummary;
 import belt.core.BeltException;
 import belt.core.StackLabel;
-import belt.core.shell.PackageScripts;
-import belt.core.shell.ShellScript;
 import belt.model.ServiceSpec;
 import belt.model.setting.BackupSettings;
 import java.util.HashMap;
@@ -54,30 +52,11 @@ public record BackupJob(ServiceSummary service, BackupSettings settings) {
     }
 
     /// A job that runs once on a node, with the secrets of this one but without its settings.
-    ServiceSpec oneOff(String name, NodeSummary node, List<String> command) {
+    ServiceSpec oneOff(String name, NodeSummary node) {
         return service.spec()
                 .withName(name)
                 .withLabels(stackLabels())
-                .withConstraints(List.of("node.id==" + node.id()))
-                .withCommand(command);
-    }
-
-    List<String> restoreCommandForOlderNodes(String snapshot, String directory) {
-        return List.of(
-                "sh",
-                "-c",
-                script("restore-on-older-node.sh"),
-                "restore",
-                volume(),
-                settings.repository(),
-                snapshot,
-                directory);
-    }
-
-    private static String script(String name) {
-        return PackageScripts.ensureProgram("restic")
-                .then(ShellScript.load(BackupJob.class, name))
-                .text();
+                .withConstraints(List.of("node.id==" + node.id()));
     }
 
     /// The label that assigns an object to the job's stack.

@@ -2,7 +2,6 @@ package belt.operations.data.volume;
 
 import belt.client.ClaimSummary;
 import belt.client.ClusterClient;
-import belt.client.LogStream;
 import belt.client.NodeSummary;
 import belt.client.ServiceSummary;
 import belt.client.TaskSummary;
@@ -10,13 +9,10 @@ import belt.core.BeltException;
 import belt.core.CoreProblem;
 import belt.core.RandomId;
 import belt.model.Availability;
-import belt.model.ContainerFeatures;
 import belt.model.NodeState;
-import belt.model.ServiceSpec;
 import belt.model.TaskOption;
 import belt.model.TaskState;
 import belt.model.TypedResource;
-import belt.model.backup.LegacyRepositoryJob;
 import belt.model.backup.RepositoryRequest;
 import belt.model.backup.SnapshotListing;
 import belt.model.backup.SnapshotPage;
@@ -26,7 +22,6 @@ import belt.operations.workspace.invocation.Reporter;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -52,9 +47,6 @@ public final class BackupRepository {
             Reporter out,
             BackupJob job,
             NodeSummary node) {
-        if (!node.knowsVolumes()) {
-            throw tooOld(node);
-        }
         if (!isUsable(node)) {
             throw new BeltException.Refused(
                             VolumeProblem.REPOSITORY,
@@ -75,16 +67,6 @@ public final class BackupRepository {
         this.node = node;
     }
 
-    static BeltException tooOld(NodeSummary node) {
-        return new BeltException.Refused(
-                        VolumeProblem.REPOSITORY,
-                        "node "
-                                + node.hostname()
-                                + " or a manager runs a version of beltd that is too old for this command")
-                .withDetail("upgrade it, or specify another node")
-                .withRemedy("belt upgrade");
-    }
-
     private static boolean isUsable(NodeSummary node) {
         return node.ready() && node.availability() == Availability.ACTIVE;
     }
@@ -94,7 +76,6 @@ public final class BackupRepository {
         return Collections.max(
                 manager.nodes().list(),
                 Comparator.comparing(BackupRepository::isUsable)
-                        .thenComparing(NodeSummary::knowsVolumes)
                         .thenComparing(node ->
                                 claim.filter(each -> each.nodeId().equals(node.id())).isPresent()));
     }
@@ -125,17 +106,12 @@ public final class BackupRepository {
         removeLeftovers();
         var request = new RepositoryRequest(job.settings(), operation, fetches, wantedId);
         String name = "belt-restic-" + RandomId.next().substring(0, 8);
-        ServiceSpec plain = job.oneOff(name, node, List.of("false"));
-        ServiceSpec spec = TaskOption.REPOSITORY_REQUEST.addTo(plain);
-        boolean supported = isSupported(spec);
         String id =
                 manager()
                         .services()
-                        .create(supported ? spec : LegacyRepositoryJob.withRequest(plain, request));
+                        .create(TaskOption.REPOSITORY_REQUEST.addTo(job.oneOff(name, node)));
         try {
-            if (supported) {
-                manager().resources().put(RepositoryRequest.KIND, id, request);
-            }
+            manager().resources().put(RepositoryRequest.KIND, id, request);
             polling.require(
                     "job " + name + " has finished",
                     CoreProblem.DEADLINE,
@@ -156,26 +132,16 @@ public final class BackupRepository {
             if (operation != RepositoryRequest.Operation.LIST) {
                 return Optional.empty();
             }
-            return supported
-                    ? SnapshotPage.join(
-                            manager().resources().list(SnapshotPage.KIND, id).stream()
-                                    .map(TypedResource::value)
-                                    .toList())
-                    : LegacyRepositoryJob.findListing(log(manager(), task));
+            return SnapshotPage.join(
+                    manager().resources().list(SnapshotPage.KIND, id).stream()
+                            .map(TypedResource::value)
+                            .toList());
         } catch (BeltException.StillRunning e) {
             throw failure(
                     e.getMessage() + "; the job was canceled; allow more time with --timeout");
         } finally {
             remove(id);
         }
-    }
-
-    /// Whether the node and every manager that could become the leader support the job.
-    private boolean isSupported(ServiceSpec spec) throws InterruptedException {
-        List<String> features = ContainerFeatures.CURRENT.requiredBy(spec.container());
-        return manager().nodes().list().stream()
-                .filter(each -> each.manager() || each.id().equals(node.id()))
-                .allMatch(each -> each.description().features().containsAll(features));
     }
 
     private ClusterClient manager() throws InterruptedException {
@@ -186,16 +152,6 @@ public final class BackupRepository {
         return manager().tasks().list(Map.of("service", List.of(service))).stream()
                 .filter(task -> task.state().terminal())
                 .findFirst();
-    }
-
-    static List<String> log(ClusterClient manager, TaskSummary task) {
-        var lines = new ArrayList<String>();
-        try (LogStream log = manager.logs().task(task.id(), -1, false)) {
-            for (var line = log.next(); line.isPresent(); line = log.next()) {
-                lines.add(line.get().text());
-            }
-        }
-        return lines;
     }
 
     /// Removes the jobs of commands that were killed.

@@ -161,29 +161,8 @@ final class ClaimHold implements AutoCloseable {
 
     private void write(ClusterClient manager, List<ClaimChange> changes) {
         try {
-            try {
-                long version = manager.volumes().putClaims(changes);
-                changes.forEach(change -> written(change, version));
-            } catch (BeltException.NotFound e) {
-                if (changes.stream().anyMatch(change -> change.identity() != null)) {
-                    throw e;
-                }
-                for (ClaimChange change : changes) { // an older leader changes one claim at a time
-                    NodeSummary node = manager.nodes().require(change.node().value());
-                    var seen =
-                            new ClaimSummary(
-                                    change.volume(),
-                                    change.version(),
-                                    node.id(),
-                                    node.hostname(),
-                                    false,
-                                    null,
-                                    false);
-                    written(
-                            change,
-                            manager.volumes().putClaim(seen, node, change.moving()).version());
-                }
-            }
+            long version = manager.volumes().putClaims(changes);
+            changes.forEach(change -> written(change, version));
         } catch (BeltException.Conflict e) {
             throw new BeltException.Conflict(
                             VolumeProblem.IN_USE,

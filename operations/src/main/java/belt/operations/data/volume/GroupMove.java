@@ -33,8 +33,7 @@ public final class GroupMove {
             String directory,
             DirectorySize size,
             VolumeIdentity identity,
-            NodeCopies atSource,
-            NodeCopies atTarget) {}
+            Map<String, String> labels) {}
 
     /// Stays free on the target, for the activation and for its other writers.
     private static final long RESERVE_BYTES = 64 << 20;
@@ -78,9 +77,8 @@ public final class GroupMove {
     /// @param others provides the copies of the handover's other volumes
     void run(VolumeHandover.Work others) throws InterruptedException {
         List<ClaimedVolume> replaced;
-        boolean identities = handover.supportsIdentities();
         for (ClaimedVolume volume : group) {
-            inspect(volume, identities);
+            inspect(volume);
         }
         handover.requireImages();
         source.installRsync();
@@ -90,7 +88,7 @@ public final class GroupMove {
             precopy();
             replaced =
                     handover.commit(() -> {
-                        var copies = new HashMap<>(finish(identities));
+                        var copies = new HashMap<>(finish());
                         copies.putAll(others.run());
                         return copies;
                     });
@@ -113,7 +111,7 @@ public final class GroupMove {
         }
     }
 
-    private void inspect(ClaimedVolume volume, boolean identities) throws InterruptedException {
+    private void inspect(ClaimedVolume volume) throws InterruptedException {
         String name = volume.name();
         requireClaimedCopy(volume);
         Optional<VolumeSummary> original = source.findVolume(name);
@@ -127,15 +125,13 @@ public final class GroupMove {
         }
         if (original.isPresent()) { // otherwise no task has created it yet
             String directory = original.get().mountpoint();
-            Map<String, String> labels = original.get().labels();
             parts.add(
                     new Part(
                             name,
                             directory,
                             DirectorySize.measure(source.session(), directory),
-                            identities ? handover.nextIdentity(volume) : VolumeIdentity.create(),
-                            source.copies(name, labels),
-                            target.copies(name, labels)));
+                            handover.nextIdentity(volume),
+                            original.get().labels()));
         }
     }
 
@@ -168,7 +164,8 @@ public final class GroupMove {
     private void stage(RsyncLink link) throws InterruptedException {
         long freeBytes = 0;
         for (Part part : parts) {
-            StagedCopy staged = part.atTarget().stage(part.identity());
+            StagedCopy staged =
+                    target.api().disk().stage(part.volume(), part.identity(), part.labels());
             transfers.add(
                     new VolumeTransfer(
                             part.volume(), link, transfers.size(), staged.directory(), stop));
@@ -209,7 +206,7 @@ public final class GroupMove {
         }
     }
 
-    private Map<String, VolumeIdentity> finish(boolean identities) throws InterruptedException {
+    private Map<String, VolumeIdentity> finish() throws InterruptedException {
         requireIdleSource();
         try (Progress progress = display.get()) {
             for (VolumeTransfer transfer : transfers) {
@@ -227,19 +224,10 @@ public final class GroupMove {
             source.findReported(part.volume())
                     .map(LocalVolume::identity)
                     .ifPresent(identity -> sourceIdentities.put(part.volume(), identity));
-            part.atTarget().seal(part.identity());
+            target.api().disk().seal(part.volume(), part.identity());
         }
         requireSameGroup();
-        if (identities) {
-            return parts.stream().collect(Collectors.toMap(Part::volume, Part::identity));
-        }
-        // The claims cannot name the copies, so these must be in place before the commit.
-        for (Part part : parts) {
-            handover.confirmHold();
-            target.requireUnused(part.volume());
-            part.atTarget().activate(part.identity());
-        }
-        return Map.of();
+        return parts.stream().collect(Collectors.toMap(Part::volume, Part::identity));
     }
 
     /// A deployment during the move may have given the tasks another volume.
@@ -278,13 +266,13 @@ public final class GroupMove {
         }
     }
 
-    private void discard() throws InterruptedException {
+    private void discard() {
         if (handover.mayHaveCommitted()) {
             return;
         }
         for (Part part : parts) {
             try {
-                part.atTarget().discard(part.identity());
+                target.api().disk().discard(part.volume(), part.identity());
             } catch (BeltException e) {
                 out.detail(String.valueOf(e.getMessage())); // the node expires it
             }
@@ -301,10 +289,8 @@ public final class GroupMove {
                 return; // another command may be moving it back
             }
             source.requireUnused(part.volume());
-            part.atSource().retire(sourceIdentities.get(part.volume()));
-            if (part.atSource() instanceof NodeCopies.Managed) {
-                out.say(RetainedCopy.notice(part.volume(), source.name()));
-            }
+            source.api().disk().retire(part.volume(), sourceIdentities.get(part.volume()));
+            out.say(RetainedCopy.notice(part.volume(), source.name()));
         } catch (BeltException e) {
             out.warn(
                     "the old volume "

@@ -13,9 +13,7 @@ import belt.provider.Machine;
 import belt.provision.ssh.RemoteCommand;
 import belt.provision.ssh.SshSession;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -24,7 +22,6 @@ public record MoveNode(
         Apis apis,
         VolumeUsers users,
         Reporter out,
-        InstantSource clock,
         NodeSummary node,
         Machine machine,
         SshSession session) {
@@ -89,13 +86,6 @@ public record MoveNode(
         users.requireNone(machine, volume);
     }
 
-    NodeCopies copies(String volume, Map<String, String> labels) {
-        ClusterClient changes = api();
-        return api().disk().volumes().isPresent()
-                ? new NodeCopies.Managed(changes.disk(), volume, labels)
-                : new LegacyCopies(out, clock, session, changes, volume, labels);
-    }
-
     void installRsync() throws InterruptedException {
         if (session.run(RemoteCommand.of("command -v rsync").root()).ok()) {
             return;
@@ -119,11 +109,7 @@ public record MoveNode(
 
     /// Offers directories to another node: directly if it can connect, otherwise through this machine.
     RsyncLink offer(List<String> directories, MoveNode target) throws InterruptedException {
-        try {
-            api().membership().stopServingBundle();
-        } catch (BeltException.NotFound _) {
-            out.detail(name() + " is too old to free port " + ClusterPorts.PROBES + " on request");
-        }
+        api().membership().stopServingBundle();
         List<String> addresses =
                 Stream.of(node.address(), machine.network().publicAddress())
                         .filter(each -> !each.isEmpty())

@@ -11,8 +11,7 @@ enum MoveScript {
     MEASURE("measure.sh"),
     SEND("send.sh"),
     LISTEN("listen.sh"),
-    RECEIVE("receive.sh"),
-    LEGACY_COPIES("legacy-copies.sh");
+    RECEIVE("receive.sh");
 
     /// Reading or removing millions of files prints nothing.
     private static final Duration SILENCE = Duration.ofHours(6);

@@ -43,7 +43,6 @@ public record RecoveryPlan(
         var groups = new ArrayList<RecoveryGroup>();
         var warnings = new ArrayList<String>();
         if (node.state() == NodeState.DOWN) {
-
             for (RecoveryGroup group :
                     RecoveryGroup.of(
                             manager.volumes().claims().stream()

@@ -76,9 +76,7 @@ public record RetainedCopies(Apis apis, VolumeHandover.Factory handovers, Report
                 unknown.computeIfAbsent(reason, _ -> new ArrayList<>()).add(node.hostname());
             }
         }
-        var outcomes =
-                new ArrayList<>(NodeQueries.open(apis, asked, out).ask(NodeQuery.volumeCopies()));
-        outcomes.removeIf(each -> each instanceof Outcome.Failed<?>(_, BeltException.NotFound _));
+        var outcomes = NodeQueries.open(apis, asked, out).ask(NodeQuery.volumeCopies());
         unknown.putAll(OutcomeSummary.byReason(outcomes));
         var copies = new ArrayList<RetainedCopy>();
         for (var outcome : outcomes) {
@@ -107,12 +105,6 @@ public record RetainedCopies(Apis apis, VolumeHandover.Factory handovers, Report
 
         ClusterClient target = apis.of(apis.requireMachine(node));
         var handover = handovers.create(volumes, node);
-        if (!handover.supportsIdentities()) {
-            throw new BeltException.Refused(
-                            VolumeProblem.CANNOT_MOVE,
-                            "a retained copy can only be brought back once all managers are upgraded")
-                    .withRemedy("belt version --nodes");
-        }
         handover.run(() -> {
             var staged = new HashMap<String, VolumeIdentity>();
             for (RetainedCopy copy : plan.copies()) {

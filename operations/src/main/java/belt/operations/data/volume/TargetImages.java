@@ -47,7 +47,7 @@ record TargetImages(Apis apis, Polling polling, NodeSummary target) {
         try {
             return apis.manager().client().images().prefetch(service.id(), target.id());
         } catch (BeltException.NotFound _) {
-            return true; // the service was removed, or an older leader leaves the pull to the task
+            return true; // the service was removed
         } catch (BeltException.Conflict e) {
             throw new BeltException.Refused(
                             VolumeProblem.CANNOT_MOVE,

@@ -8,7 +8,6 @@ import belt.core.BeltException;
 import belt.core.CoreProblem;
 import belt.core.StopRequest;
 import belt.model.LocalVolume;
-import belt.model.Role;
 import belt.model.VolumeIdentity;
 import belt.operations.access.api.Apis;
 import belt.operations.access.api.Polling;
@@ -17,7 +16,6 @@ import belt.operations.workspace.invocation.Reporter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -40,7 +38,6 @@ public final class VolumeHandover {
 
     private final List<ClaimedVolume> group;
     private final NodeSummary target;
-    private @Nullable ClaimHold hold;
     private boolean mayHaveCommitted;
     private long heldAtNanos;
 
@@ -62,16 +59,6 @@ public final class VolumeHandover {
 
         this.group = List.copyOf(group);
         this.target = target;
-    }
-
-    /// Whether a claim for the target can name a staged copy, which depends on its version and that of all managers.
-    public boolean supportsIdentities() throws InterruptedException {
-        return apis.manager().client().nodes().list().stream()
-                .filter(node ->
-                        node.id().equals(target.id())
-                                || node.role() == Role.MANAGER
-                                || node.standing() != null)
-                .allMatch(NodeSummary::knowsVolumes);
     }
 
     /// An identity for the copy that is going to replace a volume.
@@ -125,7 +112,6 @@ public final class VolumeHandover {
         }
         Map<String, VolumeIdentity> copies;
         try (var claims = new ClaimHold(apis, polling, out, current)) {
-            hold = claims;
             heldAtNanos = System.nanoTime();
             claims.take();
             for (ClaimedVolume volume : current) {
@@ -170,11 +156,6 @@ public final class VolumeHandover {
     /// Whether a claim may name the staged copies. If so, they must not be discarded, even though {@link #run} has failed.
     public boolean mayHaveCommitted() {
         return mayHaveCommitted;
-    }
-
-    /// For the work: fails unless the tasks have been held all the time.
-    void confirmHold() throws InterruptedException {
-        Objects.requireNonNull(hold).renew();
     }
 
     /// Waits until the services run again, and prints how long they were stopped.

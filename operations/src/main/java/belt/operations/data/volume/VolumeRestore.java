@@ -33,7 +33,6 @@ public final class VolumeRestore {
     private final Apis apis;
     private final VolumeHandover.Factory handovers;
     private final BiFunction<BackupJob, NodeSummary, BackupRepository> repositories;
-    private final LegacyRestore legacy;
     private final VolumeMover mover;
     private final Reporter out;
     private final BackupJob job;
@@ -61,7 +60,6 @@ public final class VolumeRestore {
             Apis apis,
             VolumeHandover.Factory handovers,
             BiFunction<BackupJob, NodeSummary, BackupRepository> repositories,
-            LegacyRestore legacy,
             VolumeMover mover,
             Reporter out,
             BackupJob job,
@@ -70,7 +68,6 @@ public final class VolumeRestore {
         this.apis = apis;
         this.handovers = handovers;
         this.repositories = repositories;
-        this.legacy = legacy;
         this.mover = mover;
         this.out = out;
 
@@ -211,12 +208,6 @@ public final class VolumeRestore {
     /// @return the restored volumes
     public List<String> run(Request request) throws InterruptedException {
         String snapshot = request.snapshots().getFirst();
-        if (!handovers.create(group, target).supportsIdentities()) {
-            if (!job.settings().pauses()) {
-                requireConsent(request, job.volume() + " is backed up without a pause");
-            }
-            return runWithoutIdentities(snapshot);
-        }
         List<ClaimedVolume> moved = plannedMoves().stream().map(VolumeMove::volume).toList();
         moved.forEach(VolumeHandover::requireNotHeld);
         choose(job, list(job, snapshot), snapshot);
@@ -328,13 +319,9 @@ public final class VolumeRestore {
         var volumes = new HashMap<>(copies);
         for (Map.Entry<String, VolumeIdentity> copy : copies.entrySet()) {
             if (ProjectMount.isNodePath(copy.getKey())) {
-                try {
-                    apis.of(apis.requireMachine(target))
-                            .disk()
-                            .replacePath(copy.getKey(), copy.getValue());
-                } catch (BeltException.NotFound _) {
-                    throw BackupRepository.tooOld(target);
-                }
+                apis.of(apis.requireMachine(target))
+                        .disk()
+                        .replacePath(copy.getKey(), copy.getValue());
                 out.say(
                         "any replaced data of %s is kept next to the path on %s, with the suffix .replaced-%s"
                                 .formatted(
@@ -343,20 +330,6 @@ public final class VolumeRestore {
             }
         }
         return volumes;
-    }
-
-    private List<String> runWithoutIdentities(String snapshot) throws InterruptedException {
-        if (ProjectMount.isNodePath(volume.name())
-                || (volume.claim().identity() != null && !volume.claim().adopting())) {
-            throw BackupRepository.tooOld(target);
-        }
-        for (ClaimedVolume other : group) {
-            if (!other.name().equals(volume.name())) {
-                leaveUnchanged(other);
-            }
-        }
-        legacy.run(job, volume, target, snapshot);
-        return List.of(volume.name());
     }
 
     /// A snapshot of another data set begins a new one, so that later backups expire the snapshots of neither.
@@ -521,14 +494,8 @@ public final class VolumeRestore {
             throw new BeltException.Refused(
                             VolumeProblem.CANNOT_MOVE,
                             problem + ", so it would stay on " + other.claim().hostname())
-                    .withDetail(
-                            other.reachable()
-                                    ? "move the task's volumes first, then restore"
-                                    : "the target or a manager is too old to restore without it")
-                    .withRemedy(
-                            !other.reachable()
-                                    ? "belt upgrade"
-                                    : "belt volume move " + other.name() + " " + target.hostname());
+                    .withDetail("move the task's volumes first, then restore")
+                    .withRemedy("belt volume move " + other.name() + " " + target.hostname());
         }
     }
 

@@ -7,7 +7,6 @@ import belt.core.tar.TarEntry;
 import belt.core.tar.TarOutput;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
-import java.io.EOFException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -72,7 +71,8 @@ class ExtractionTest {
         Path backup = Files.writeString(root.resolve("copy"), "yesterday");
         tar.file("dump", new byte[5000]);
         assertThatThrownBy(() -> extract(Arrays.copyOf(bytes.toByteArray(), 2000)))
-                .isInstanceOf(IOException.class).hasMessageContaining("Truncated");
+                .isInstanceOf(IOException.class)
+                .hasMessageContaining("Truncated");
         assertThat(backup).hasContent("yesterday");
         assertThat(root.toFile().list()).containsExactly("copy");
     }
