@@ -38,7 +38,8 @@ public final class StateMigration {
             List.of(
                     new Step("labels and secrets", LabelsAndSecrets::transactions),
                     new Step("allocated ports", PortHistory::transactions),
-                    new Step("keys owned by belt.yaml", OwnedKeys::transactions));
+                    new Step("keys owned by belt.yaml", OwnedKeys::transactions),
+                    new Step("backup jobs", BackupJobs::transactions));
 
     private StateMigration() {}
 
