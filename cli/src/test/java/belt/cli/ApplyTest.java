@@ -7,7 +7,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.FileTime;
 import java.security.GeneralSecurityException;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -104,37 +103,4 @@ class ApplyTest {
         assertThat(cluster.versions(List.of("node1"))).containsExactly(version);
     }
 
-    @Test
-    void appliesAPlanWithTheFieldNamesOfAnOlderRelease() throws IOException {
-        Path compose =
-                write(
-                        "compose.yaml",
-                        "services: {app: {image: 'example/web:${TAG:-1}', environment: {A: '${TAG:-1}'}, deploy: {replicas: '${TAG:-1}'}}}\n");
-        cluster.belt(DEPLOY);
-        write(
-                "old.plan",
-                """
-                {"format": 1, "cluster": "demo", "inputs": "salt:00",
-                 "words": ["stack", "deploy", "-d", "--resolve-image", "never", "shop"],
-                 "plan": ["= network shop_default  a reason in older words", "~ service shop_app",
-                   "  - Mode.Replicas: 1",
-                   "  - TaskTemplate.ContainerSpec.Env: A=1",
-                   "  - TaskTemplate.ContainerSpec.Image: example/web:1",
-                   "  + Mode.Replicas: 2",
-                   "  + TaskTemplate.ContainerSpec.Env: A=2",
-                   "  + TaskTemplate.ContainerSpec.Image: example/web:2"]}
-                """);
-        BeltRun run = cluster.operator();
-        run.env.put("TAG", "3");
-        run.belt(6, "apply", "old.plan");
-
-        run.env.put("TAG", "2");
-        Files.setLastModifiedTime(compose, FileTime.from(Instant.now().plusSeconds(60)));
-        run.belt(6, "apply", "old.plan");
-        assertThat(run.err).contains("was modified after the plan was saved");
-
-        Files.setLastModifiedTime(compose, FileTime.from(Instant.EPOCH));
-        run.belt(0, "apply", "old.plan");
-        assertThat(cluster.belt("service inspect shop_app").out).contains("example/web:2");
-    }
 }

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import belt.client.ClusterClient;
 import belt.client.ServiceSummary;
-import belt.core.json.JsonObject;
 import belt.daemon.testkit.TestNode;
 import belt.model.Dialect;
 import belt.model.route.ProxyLabels;
@@ -22,7 +21,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -128,31 +126,6 @@ class EntryPointsTest {
         } finally {
             cluster.operator().run("stack", "rm", name);
         }
-    }
-
-    @Test
-    void aPlanOfFormat1StillAppliesBesideAnExitedContainer() throws IOException {
-        var up = new Entry("up", "project: .");
-        String service = "{image: belt.internal/app:1, deploy: {update_config: {monitor: 1ms}}}\n";
-        String project = "name: old\nservices:\n  once: " + service;
-        write("compose.yaml", project);
-        deploy(up);
-        awaitExit("old");
-        write("compose.yaml", project + "  web: " + service);
-        assertThat(run(up, " --plan").lines()).contains("~ service old_once");
-        write(
-                "old.plan",
-                JsonObject.empty()
-                        .put(1L, "format")
-                        .put(List.of("up"), "words")
-                        .put(List.of("+ service  old_web  belt.internal/app:1, 1 replica"), "plan")
-                        .toString());
-
-        cluster.belt("apply old.plan");
-
-        assertThat(cluster.api().services().find("old_web")).isPresent();
-        assertThat(cluster.api().services().require("old_once").previousSpec()).isEmpty();
-        cluster.belt("stack rm old");
     }
 
     private static void awaitExit(String name) {

@@ -226,19 +226,6 @@ class GlobalOptionsTest {
     }
 
     @Test
-    void anOlderPlanThatRecordedAnUnrelatedClusterStillApplies() throws IOException {
-        belt(0, "use prod");
-        belt(0, "plan --save down.plan down demo.yaml");
-        Path plan = folder.resolve("down.plan");
-        Files.writeString(
-                plan, Files.readString(plan).replace("\"cluster\": \"\"", "\"cluster\": \"prod\""));
-        assertThat(plan).content().contains("prod");
-        belt(2, "-c prod apply down.plan" + FORCE);
-        belt(0, "apply down.plan" + FORCE);
-        assertThat(folder.resolve(".belt/demo")).doesNotExist();
-    }
-
-    @Test
     void composeDoesNotGuessBetweenTheCurrentClusterAndThatOfTheClusterFile() throws IOException {
         Files.writeString(folder.resolve("belt.yaml"), "cluster: prod\n");
         String up = "compose up -d -f shop.yaml -p shop --plan";

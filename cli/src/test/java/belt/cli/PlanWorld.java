@@ -98,6 +98,7 @@ final class PlanWorld implements AutoCloseable {
 
         var world = new PlanWorld(folder, ocean, CannedApi.certify(keys.operatorCa()), run.env);
         world.run.belt(0, "node", "ls"); // creates the operator's certificate
+        world.run.belt(0, "plan", "--save", "saved.plan", "stop", "node2");
         copy(folder, Files.createDirectory(world.kept));
         return world;
     }
@@ -116,7 +117,7 @@ final class PlanWorld implements AutoCloseable {
                 folder,
                 "saved.plan",
                 """
-                {"format":1,"cluster":"demo","words":["stop","node2"],"plan":["~ machine node2  stop"]}\
+                {"format":2,"cluster":"demo","words":["stop","node2"],"plan":["~ machine node2  stop"]}\
                 """);
         write(
                 folder,

@@ -224,41 +224,6 @@ class ProjectReleasesTest {
     }
 
     @Test
-    void aRemovalPlannedByAnEarlierVersionStillApplies() throws IOException {
-        write(WEB);
-        deploy(1);
-        compose(0, "run -d web");
-        Files.writeString(
-                folder.resolve("down.plan"),
-                """
-                {"format": 1, "revision": 1, "words": ["compose", "down"],
-                 "plan": ["- service %s", "- service shop_web", "- secret shop_key", "- network shop_default"]}
-                """
-                        .formatted(run.out.strip()));
-        run.belt(0, "apply", "down.plan");
-        assertThat(api.services().list()).isEmpty();
-        assertThat(api.files().list(SharedFile.Kind.SECRET)).isEmpty();
-    }
-
-    @Test
-    void aPlanOfAnEarlierVersionReplacesAnExitedJob() throws IOException {
-        tasks.exit(FakeTask.ofService("shop_migrate"), 0);
-        write(MIGRATED);
-        deploy(1);
-        run.env.put("V", "2");
-        Files.writeString(
-                folder.resolve("up.plan"),
-                """
-                {"format": 1, "revision": 1, "words": ["compose", "up", "-d"], "plan": [
-                  "~ service shop_migrate", "  - environment: V=1", "  + forced restarts: 1", "  + environment: V=2",
-                  "= wait  until shop_migrate has completed",
-                  "~ service shop_web", "  - environment: V=1", "  + environment: V=2"]}
-                """);
-        run.belt(0, "apply", "up.plan");
-        assertThat(migrations().getLast().spec().task().forceUpdate()).isEqualTo(1);
-    }
-
-    @Test
     void downSelectsWhatComposeSelects() throws IOException {
         write("db: {image: hello, volumes: ['a:/data']}\nweb: {image: hello, depends_on: [db]}");
         deploy(1);

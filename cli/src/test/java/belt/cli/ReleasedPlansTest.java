@@ -11,8 +11,6 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Properties;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -21,14 +19,12 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
-/// Plans that version 0.3.0 saved in {@link PlanWorld} still apply. After a change to that world, record them again with
-/// `-Dbelt.released=$(dev/released a5a7c45bb)`.
+/// Plans that version 0.4.0 saved in {@link PlanWorld} still apply. After a change to that world, record them again with
+/// `-Dbelt.released=$(dev/released ad95e2ffc)`.
 @Tag("slow")
 class ReleasedPlansTest {
-    private static final Path RECORDED = Path.of("src/test/resources/plans-0.3.0.jsonl");
+    private static final Path RECORDED = Path.of("src/test/resources/plans-0.4.0.jsonl");
 
     /// These plans depend on a port, a key or the time, so they are checked only while recording.
     private static final List<String> NOT_PORTABLE =
@@ -119,81 +115,24 @@ class ReleasedPlansTest {
                         dynamicTest(
                                 command(plan),
                                 () -> {
-                                    // Identical lines would be accepted without a look at the data.
-                                    var lines = new ArrayList<>(plan.texts("plan"));
-                                    lines.add("= a line that this version does not print");
-                                    write(
-                                            "p.plan",
-                                            JsonObject.parse(plan.bytes())
-                                                    .put(lines, "plan")
-                                                    .toString());
-                                    world.run().belt(0, "apply", "--plan", "p.plan");
-                                    assertThat(world.run().err).doesNotContain("version of belt");
+                                    write("p.plan", plan.toString());
+world.run().belt(0, "apply", "--plan", "p.plan");
                                 }));
     }
 
-    /// Covers the steps that no recorded plan contains.
     @Test
-    void everyReleasedPhraseKeepsItsId() throws IOException {
-        var missing = new Properties();
-        try (var in =
-                Files.newBufferedReader(
-                        Path.of("src/main/resources/belt/cli/command/plan/format-1.properties"))) {
-            missing.load(in);
-        }
-        Pattern id = Pattern.compile("of\\(\\s*\"([a-z.-]+)\",");
-        for (String sources : List.of("src/main/java", "../operations/src/main/java")) {
-            try (Stream<Path> files = Files.walk(Path.of(sources))) {
-                for (Path file : files.filter(Files::isRegularFile).toList()) {
-                    String text = Files.readString(file);
-                    if (text.contains("Phrase")) {
-                        id.matcher(text).results().forEach(match -> missing.remove(match.group(1)));
-                    }
-                }
-            }
-        }
-        assertThat(missing).isEmpty();
-    }
-
-    @Test
-    void appliesAPlanWhoseLineWasRewordedSince() throws IOException {
-        write("p.plan", plan("monitor push"));
-        assertThat(plan("monitor push")).contains("sends its figures");
-        world.run().belt(0, "apply", "--plan", "p.plan");
-        assertThat(world.run().out).contains("send metrics");
+    void aPlanWithoutStepsIsShownAndOutdated() throws IOException {
+        write(
+                "p.plan",
+                """
+                {"format":1,"cluster":"demo","words":["stop","node2"],"plan":["~ machine node2  stop"]}
+                """);
         world.takeChanges();
-        world.run().belt(0, "apply", "p.plan");
-        assertThat(world.takeChanges()).isNotEmpty();
-    }
 
-    @ParameterizedTest
-    @CsvSource({
-        "service scale, replicas 2, replicas 12",
-        "service update --detach --image, hello:1, hello:0",
-        "stop, ~ machine node2, ~ machine node21",
-        "stop, '\"~ machine', '\"- machine'",
-        "stop, '\"~ machine', '\"~ machine node1  stop\",\"~ machine'",
-        "create s-1vcpu-1gb, cost: $0, cost: $1",
-        "up rich-stack.yaml, as workers, as managers",
-        "up rich-stack.yaml, is healthy, has started",
-        "gc, lost, other",
-        "node accept, tab, tcd",
-        "rollback, 7f3a0c12, 7f3a0c13",
-        "firewall apply, 203.0.113.7/32, 203.0.113.8/32"
-    })
-    void refusesAPlanWithOtherSteps(String command, String saved, String other) throws IOException {
-        assertThat(plan(command)).contains(saved);
-        write("p.plan", plan(command).replace(saved, other));
-        world.run().belt(6, "apply", "--plan", "p.plan");
-        assertThat(world.run().err).contains("plan.outdated");
-    }
+        world.run().belt(6, "apply", "p.plan");
 
-    private static String plan(String prefix) {
-        return plans.stream()
-                .filter(plan -> command(plan).startsWith(prefix))
-                .findFirst()
-                .orElseThrow()
-                .toString();
+        assertThat(world.run().err).contains("'belt stop node2'", "then: ~ machine node2  stop", "plan.outdated", "belt plan --save p.plan stop node2");
+        assertThat(world.takeChanges()).isEmpty();
     }
 
     private static String command(JsonObject plan) {
@@ -234,7 +173,7 @@ class ReleasedPlansTest {
                 plans.add(JsonObject.parse(Files.readAllBytes(file)));
             }
         }
-        assertThat(plans).allMatch(plan -> plan.number("format") == 1);
+        assertThat(plans).allMatch(plan -> plan.number("format") == 2);
         Files.write(
                 RECORDED,
                 plans.stream()

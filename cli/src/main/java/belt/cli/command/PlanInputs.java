@@ -20,12 +20,9 @@ import java.security.GeneralSecurityException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HexFormat;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.IntSupplier;
 import java.util.function.Predicate;
@@ -44,7 +41,7 @@ public final class PlanInputs {
 
     private final List<String> digests = new ArrayList<>();
     private final Map<Path, String> fileDigests = new HashMap<>();
-    private final Set<Path> sources = new LinkedHashSet<>();
+    
     private final Path planFile;
     private final boolean saved;
     private PlanContent content = PlanContent.EMPTY;
@@ -74,14 +71,7 @@ public final class PlanInputs {
         return Sha256.ofText(Json.compact(sorted(value)));
     }
 
-    /// Notes a file that specs were made from, for {@link #findModifiedAfterPlan}.
-    public static void addSource(Path file) {
-        if (CURRENT.isBound()) {
-            CURRENT.get().sources.add(file);
-        }
-    }
-
-    /// The same for the content of a file.
+    /// Binds the plan to the content of a file.
     public static void addFile(Path file) {
         if (CURRENT.isBound()) {
             CURRENT.get().addFile("", file);
@@ -133,12 +123,6 @@ public final class PlanInputs {
                         .allMatch(each -> digestOfFile(each.getKey()).equals(each.getValue()));
     }
 
-    /// An input file that is newer than the saved plan.
-    public Optional<Path> findModifiedAfterPlan() {
-        long saved = planFile.toFile().lastModified();
-        return sources.stream().filter(file -> file.toFile().lastModified() > saved).findFirst();
-    }
-
     /// Hands a command's changes to the plan that is being saved or applied, if there is one.
     public static void planned(Out out) {
         if (CURRENT.isBound()) {
@@ -150,7 +134,7 @@ public final class PlanInputs {
         return content;
     }
 
-    /// Adds the inputs of the steps, which plans of format 1 do not cover.
+    /// Adds the inputs of the steps.
     public void addSteps(PlanContent plan) {
         plan.steps().stream()
                 .flatMap(step -> step.inputs().stream())
@@ -160,7 +144,7 @@ public final class PlanInputs {
     private void addFile(String name, Path file) {
         if (Files.isRegularFile(file) && !file.equals(planFile)) {
             digests.add(name + " " + fileDigests.computeIfAbsent(file, PlanInputs::digestOfFile));
-            sources.add(file);
+            
         }
     }
 
@@ -190,10 +174,6 @@ public final class PlanInputs {
         };
     }
 
-    public boolean isEmpty() {
-        return digests.isEmpty();
-    }
-
     /// `SALT:DIGEST`, with a new salt.
     public String seal() {
         return seal(RandomId.next());
@@ -209,7 +189,7 @@ public final class PlanInputs {
                 new PBEKeySpec(
                         digests.toString().toCharArray(),
                         (salt + ":").getBytes(StandardCharsets.UTF_8),
-                        isEmpty() ? 1 : ITERATIONS,
+                        digests.isEmpty() ? 1 : ITERATIONS,
                         256);
         try {
             return salt

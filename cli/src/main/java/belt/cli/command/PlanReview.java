@@ -6,8 +6,7 @@ public interface PlanReview {
     /// Bound while a saved plan is applied.
     ScopedValue<PlanReview> CURRENT = ScopedValue.newInstance();
 
-    /// The format of the saved plan that is being checked or applied.
-    ScopedValue<Long> FORMAT = ScopedValue.newInstance();
+    
 
     /// @return false if there is nothing to do
     /// @throws belt.core.BeltException.Conflict if the work is not that of the saved plan

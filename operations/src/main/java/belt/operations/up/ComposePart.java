@@ -89,8 +89,7 @@ public final class ComposePart {
                         environment,
                         out,
                         compose.name().isEmpty() ? file.name() : compose.name(),
-                        compose,
-                        registryAuth);
+                        compose, registryAuth).withRestarts(Application.Restarts.WITH_CHANGES);
         refuseSharedPorts(file, application.spec());
         application.spec().requireWildcardZones(() -> file.dns().map(DnsEntry::settings));
         return new ComposePart(
@@ -99,12 +98,8 @@ public final class ComposePart {
                 project.filter(reader -> reader.findExplicitName().isEmpty()).isPresent());
     }
 
-    public ComposePart withRestarts(Application.Restarts when) {
-        return new ComposePart(file, application.map(each -> each.withRestarts(when)), unnamed);
-    }
-
     /// The files of the key `project`.
-    public static Optional<ComposeFiles> findProject(Environment environment, ClusterFile file) {
+    private static Optional<ComposeFiles> findProject(Environment environment, ClusterFile file) {
         return file.project()
                 .map(directory ->
                         ComposeFiles.require(

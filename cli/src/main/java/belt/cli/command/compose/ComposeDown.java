@@ -7,7 +7,6 @@ import belt.cli.command.Execution;
 import belt.cli.command.ExposureGuard;
 import belt.cli.command.Globals;
 import belt.cli.command.Opt;
-import belt.cli.command.PlanReview;
 import belt.cli.command.Spec;
 import belt.cli.command.stack.DeployRun;
 import belt.client.ClusterClient;
@@ -96,8 +95,7 @@ final class ComposeDown implements Command {
         RemovalScope scope = scope(call, live.of(name), releases.orElse(StackReleases.NONE));
         boolean orphans = call.has(removeOrphans) || project.removesOrphans(call);
         boolean reset = call.has(volumes) && call.arguments().isEmpty();
-        // Plans saved by version 0.3.0 also remove one-off containers, secrets and configs.
-        boolean legacy = PlanReview.FORMAT.orElse(0L) == 1;
+        
         boolean hasReleases =
                 releases.isPresent()
                         || live.of(name).services().stream()
@@ -106,8 +104,8 @@ final class ComposeDown implements Command {
                 ProjectRemoval.of(
                         name,
                         live,
-                        service -> scope.selects(service, orphans, orphans || legacy),
-                        hasReleases && !reset && !legacy);
+                        service -> scope.selects(service, orphans),
+                        hasReleases && !reset );
         Map<String, ServiceSpec> images = findImages(call, scope, removal);
         VolumeDeletion deletion = new DataWiring(call.invocation()).volumeDeletion();
         List<VolumeDeletion.Target> targets =
@@ -116,7 +114,7 @@ final class ComposeDown implements Command {
         DeploymentPorts ports = DeployRun.portsOfRemoval(call, List.of(removal.plan()));
         changes.addAll(ports.plan());
         images.keySet().forEach(image -> changes.add(PlannedChange.remove("image", image, "")));
-        if (reset && !legacy && releases.isPresent() && live.of(name).isEmpty()) {
+        if (reset  && releases.isPresent() && live.of(name).isEmpty()) {
             changes.add(PlannedChange.remove("releases", name, ""));
         }
         targets.forEach(each ->

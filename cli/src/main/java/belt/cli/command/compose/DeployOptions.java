@@ -3,7 +3,6 @@ package belt.cli.command.compose;
 import belt.cli.command.Call;
 import belt.cli.command.Globals;
 import belt.cli.command.Opt;
-import belt.cli.command.PlanReview;
 import belt.cli.command.Spec;
 import belt.cli.problem.CliProblem;
 import belt.client.ClusterClient;
@@ -111,9 +110,7 @@ final class DeployOptions {
             application =
                     application.withSpec(PublishedImages.avoidBuilds(manager, application.spec()));
         }
-        if (PlanReview.FORMAT.orElse(0L) == 1) {
-            application = application.withRestarts(Application.Restarts.RECREATE);
-        }
+        
         StackSpec spec = application.spec();
         LiveStack live = LiveStack.of(manager);
         if (oneOff && !call.has(build)) {

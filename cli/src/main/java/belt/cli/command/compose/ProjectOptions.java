@@ -2,8 +2,6 @@ package belt.cli.command.compose;
 
 import belt.cli.command.Call;
 import belt.cli.command.Opt;
-import belt.cli.command.PlanInputs;
-import belt.cli.command.PlanReview;
 import belt.cli.command.Spec;
 import belt.client.ClusterClient;
 import belt.client.ServiceSummary;
@@ -101,11 +99,9 @@ final class ProjectOptions {
         return reader(call).read(targets);
     }
 
-    /// See {@link ProjectReader#readStrictly}. Plans saved by version 0.3.0 are exempt.
+    /// See {@link ProjectReader#readStrictly}. 
     Compose readStrictly(Call call, List<String> targets) {
-        return PlanReview.FORMAT.orElse(0L) == 1
-                ? read(call, targets)
-                : reader(call).readStrictly(targets);
+        return reader(call).readStrictly(targets);
     }
 
     /// For subcommands that change the project or run something in it.
@@ -149,7 +145,7 @@ final class ProjectOptions {
     private ProjectReader reader(Call call) {
         if (reader == null) {
             ComposeFiles found = ComposeFiles.require(request(call), environment(call));
-            found.files().stream().map(call.io()::path).forEach(PlanInputs::addSource);
+            
             reader = new ProjectReader(found, environment(call));
         }
         return reader;

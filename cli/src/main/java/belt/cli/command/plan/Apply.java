@@ -12,9 +12,7 @@ import belt.cli.command.Spec;
 import belt.cli.command.UnusedOptions;
 import belt.core.BeltException;
 import belt.core.ShellWords;
-import belt.operations.applications.bind.Format1Binds;
 import belt.operations.workspace.invocation.Risk;
-import belt.operations.workspace.plan.PlannedChange;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -50,27 +48,16 @@ final class Apply implements Command {
     public int run(Call call) throws InterruptedException {
         Path file = call.io().path(call.argument(0));
         UnusedOptions.rejectLimits(call);
-        SavedPlan saved = SavedPlan.read(file);
+        SavedPlan plan = SavedPlan.read(file);
+        var check = new PlanCheck(plan, call.argument(0));
+        check.requireSteps();
         var inputs = new PlanInputs(file, true);
-        Optional<PlannedCommand> planned = parser.apply(saved.words());
+        Optional<PlannedCommand> planned = parser.apply(plan.words());
         planned.ifPresent(each -> each.requireConsistentWith(call));
-        // Version 0.3.0 saved the current cluster even if the command named another one.
-        SavedPlan plan =
-                planned.filter(PlannedCommand::usesCurrentCluster).isPresent()
-                        ? saved
-                        : saved.withoutCluster();
-        requireItsCluster(call, call.find(Globals.CONTEXT).isPresent() ? plan : saved);
+        requireItsCluster(call, plan);
         Optional<Spec> command = planned.map(PlannedCommand::spec);
-        var check =
-                new PlanCheck(
-                        plan, command.map(Spec::name).orElse(""), call.argument(0), call.out());
         boolean inOneRun = !call.planning() && command.filter(Spec::executesItsPlan).isPresent();
-        ScopedValue.Carrier scope = ScopedValue.where(PlanReview.FORMAT, plan.format());
-        if (plan.format() == 1) {
-            scope = scope.where(Format1Binds.CURRENT, new Format1Binds(plan.lines()));
-        }
-        return scope.call(() ->
-                inOneRun ? applyInOneRun(call, check, inputs) : checkThenRun(call, check, inputs));
+        return inOneRun ? applyInOneRun(call, check, inputs) : checkThenRun(call, check, inputs);
     }
 
     /// The command plans once, and the steps that pass the check are the ones that it executes.
@@ -92,7 +79,7 @@ final class Apply implements Command {
                     inputs.addNamedFiles(check.saved().words(), call.io());
                     check.require(
                             execution.content(),
-                            PlannedChange.lines(execution.content().changes()),
+                            
                             inputs);
                     requireUnchanged(check, inputs, execution);
                     return true;
@@ -114,7 +101,7 @@ final class Apply implements Command {
             nothingToDo(call);
             return Exit.DONE;
         }
-        check.require(now.content(), now.lines(), inputs);
+        check.require(now.content(), inputs);
         PlanReview review =
                 execution -> {
                     requireUnchanged(check, inputs, execution);

@@ -4,13 +4,10 @@ import belt.cli.command.PlanInputs;
 import belt.cli.term.VisibleText;
 import belt.core.BeltException;
 import belt.core.ShellWords;
-import belt.operations.workspace.invocation.Reporter;
 import belt.operations.workspace.plan.PlanContent;
 import belt.operations.workspace.plan.PlannedChange;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -18,28 +15,22 @@ import java.util.stream.Stream;
 /// Compares what a command would do now with a saved plan.
 ///
 /// @param file the saved plan's name, as the operator wrote it
-/// @param command the name of its command
-record PlanCheck(SavedPlan saved, String command, String file, Reporter out) {
+record PlanCheck(SavedPlan saved, String file) {
     private static final int SHOWN = 10;
 
-    /// The commands whose digest covers specs, which older releases encoded differently.
-    private static final Set<String> WITH_SPECS =
-            Set.of(
-                    "up",
-                    "stack deploy",
-                    "service create",
-                    "service update",
-                    "network create",
-                    "secret create",
-                    "config create");
+    
 
-    /// @param lines the plan as it is printed now
-    /// @throws BeltException.Conflict if the steps or the inputs differ
-    void require(PlanContent now, List<String> lines, PlanInputs inputs) {
-        if (saved.format() == 1) {
-            requireFormat1(now, lines, inputs);
-            return;
+    /// @throws BeltException.Conflict if the plan has only its printed lines, which cannot be compared
+    void requireSteps() {
+        if (saved.format() < SavedPlan.FORMAT) {
+            throw outdated(
+                    "the plan for '" + saved.command() + "' in " + file + " is outdated: it has format " + saved.format() + ", without steps to compare",
+                    saved.lines().stream().map(line -> VisibleText.of("then: " + line)).collect(Collectors.joining("\n")));
         }
+    }
+
+    /// @throws BeltException.Conflict if the steps or the inputs differ
+    void require(PlanContent now, PlanInputs inputs) {
         List<SavedStep> steps = SavedStep.of(now);
         if (!data(steps).equals(data(saved.steps()))) {
             String difference =
@@ -54,36 +45,6 @@ record PlanCheck(SavedPlan saved, String command, String file, Reporter out) {
         if (!inputs.match(saved.inputs())) {
             throw changedInputs();
         }
-    }
-
-    private void requireFormat1(PlanContent now, List<String> lines, PlanInputs inputs) {
-        // The lines may be in any output format that the command's own options select.
-        if (!lines.equals(saved.lines()) && !new Format1Lines(saved).describe(now)) {
-            throw outdated(difference(saved.lines(), lines));
-        }
-        if (saved.inputs().isEmpty()) {
-            if (!inputs.isEmpty()) {
-                out.warn(
-                        file
-                                + " was saved by an older version of belt: only its steps are compared, not its input files");
-            }
-        } else if (!inputs.match(saved.inputs())) {
-            requireUnmodified(inputs);
-        }
-    }
-
-    /// Another release's digest of specs cannot be computed again, so file times stand in for it.
-    private void requireUnmodified(PlanInputs inputs) {
-        if (saved.revision() == SavedPlan.REVISION || !WITH_SPECS.contains(command)) {
-            throw changedInputs();
-        }
-        Optional<Path> modified = inputs.findModifiedAfterPlan();
-        if (modified.isPresent()) {
-            throw outdated(modified.get() + " was modified after the plan was saved");
-        }
-        out.warn(
-                file
-                        + " was saved by another version of belt: its steps and the modification times of its YAML files are compared, but not variables or secrets");
     }
 
     private static List<Object> data(List<SavedStep> steps) {
@@ -123,12 +84,11 @@ record PlanCheck(SavedPlan saved, String command, String file, Reporter out) {
     }
 
     private BeltException outdated(String detail) {
-        return new BeltException.Conflict(
-                        PlanProblem.OUTDATED,
-                        "the plan for '"
-                                + saved.command()
-                                + "' has changed since it was saved to "
-                                + file)
+        return outdated("the plan for '" + saved.command() + "' has changed since it was saved to " + file, detail);
+    }
+
+    private BeltException outdated(String message, String detail) {
+        return new BeltException.Conflict(PlanProblem.OUTDATED, message)
                 .withDetail(detail)
                 .withRemedy("belt plan --save " + file + " " + ShellWords.join(saved.words()));
     }

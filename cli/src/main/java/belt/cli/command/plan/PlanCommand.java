@@ -88,8 +88,7 @@ final class PlanCommand implements Command {
                             command,
                             result.lines(),
                             SavedStep.of(result.content()),
-                            inputs.seal(),
-                            SavedPlan.REVISION)
+                            inputs.seal())
                     .write(file);
             call.out().next("belt apply " + call.find(save).orElseThrow());
         }

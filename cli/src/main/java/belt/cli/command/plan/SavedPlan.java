@@ -23,26 +23,20 @@ import java.util.TreeMap;
 /// @param words those behind `belt`
 /// @param lines the plan, as printed
 /// @param steps the plan as data; empty in format 1
-/// @param inputs the seal of its {@link PlanInputs}; empty in the plan of an older belt
-/// @param revision of the names of fields and the encoding of specs; 0 in the plan of an older belt
+/// @param inputs the seal of its {@link PlanInputs}
 record SavedPlan(
         long format,
         String cluster,
         List<String> words,
         List<String> lines,
         List<SavedStep> steps,
-        String inputs,
-        long revision) {
-    static final long REVISION = 1;
+        String inputs) {
+    
     static final long FORMAT = 2;
 
     /// The command as typed.
     String command() {
         return "belt " + ShellWords.join(words);
-    }
-
-    SavedPlan withoutCluster() {
-        return new SavedPlan(format, "", words, lines, steps, inputs, revision);
     }
 
     void write(Path file) {
@@ -58,7 +52,7 @@ record SavedPlan(
                                 new TreeMap<>(Map.of("data", step.data(), "lines", step.lines())))
                         .toList());
         members.put("inputs", inputs);
-        members.put("revision", revision);
+        
         try {
             AtomicFile.of(file).write(Json.pretty(members).getBytes(StandardCharsets.UTF_8));
         } catch (IOException e) {
@@ -100,7 +94,6 @@ record SavedPlan(
                                         Objects.requireNonNullElse(step.find("data"), ""),
                                         step.texts("lines")))
                         .toList(),
-                members.text("inputs"),
-                members.number("revision"));
+                members.text("inputs"));
     }
 }

@@ -2,7 +2,6 @@ package belt.cli.command.stack;
 
 import belt.cli.command.Call;
 import belt.cli.command.Opt;
-import belt.cli.command.PlanInputs;
 import belt.core.BeltException;
 import belt.operations.applications.compose.Compose;
 import belt.operations.applications.compose.ComposeReader;
@@ -29,7 +28,7 @@ final class ComposeOptions {
     Compose read(Call call) {
         List<Path> given = call.get(variables).stream().map(call.io()::path).toList();
         List<String> names = names(call);
-        names.stream().map(call.io()::path).forEach(PlanInputs::addSource);
+        
         Compose compose =
                 ComposeReader.read(names, given, call.io().directory(), call.io().environment());
         compose.notices().forEach(call.out()::warn);

@@ -62,11 +62,11 @@ public final class DeployRun {
         var applications = new ApplicationsWiring(call.invocation());
         Deployment deployment = applications.deployer(logins).check(plan, stack);
         var guard = new RelocationGuard(call, plan.relocation(call.apis().recentManager()));
-        // A plan in the first format lists no firewall changes, so it opens no ports.
+        
         // Consent to an unprotected route must not open ports that were left closed.
         boolean accepted =
                 call.prompt().accepts(Risk.EXPOSE)
-                        && PlanReview.FORMAT.orElse(0L) != 1
+                        
                         && !deployment.opensRoutes();
         DeploymentPorts ports =
                 applications.deploymentPorts(

@@ -7,8 +7,6 @@ import belt.cli.command.Globals;
 import belt.cli.command.LockedRun;
 import belt.cli.command.LockoutWatch;
 import belt.cli.command.Opt;
-import belt.cli.command.PlanInputs;
-import belt.cli.command.PlanReview;
 import belt.cli.command.Spec;
 import belt.cli.command.UnusedOptions;
 import belt.core.BeltException;
@@ -17,8 +15,6 @@ import belt.operations.Progress;
 import belt.operations.access.AccessWiring;
 import belt.operations.access.api.Apis;
 import belt.operations.applications.ApplicationsWiring;
-import belt.operations.applications.compose.ComposeFiles;
-import belt.operations.applications.deploy.Application.Restarts;
 import belt.operations.applications.deploy.DeploymentWait;
 import belt.operations.applications.stack.StackPlan;
 import belt.operations.diagnosis.DiagnosisWiring;
@@ -94,16 +90,13 @@ final class Up implements Command {
         }
         UnusedOptions.requireKnownHost(call);
         List<ProviderType> needs = FileProviders.of(call, file);
-        ComposePart read =
+        ComposePart compose =
                 ComposePart.of(
                         call.invocation().environment(),
                         call.invocation().out(),
                         file,
                         call.has(registryAuth));
-        // The versions that saved format 1 did not plan to start exited containers.
-        ComposePart compose =
-                read.withRestarts(
-                        PlanReview.FORMAT.orElse(0L) == 1 ? Restarts.NEVER : Restarts.WITH_CHANGES);
+        
         for (ClusterFile.Service service : file.services()) {
             if (service.wanted().env().stream().anyMatch(each -> each.contains("${"))) {
                 call.out()
@@ -123,12 +116,7 @@ final class Up implements Command {
             LockoutWatch.of(call).requireAccess(existing);
         }
 
-        ComposePart.findProject(call.io().environment(), file)
-                .map(ComposeFiles::files)
-                .orElse(file.compose())
-                .stream()
-                .map(call.io()::path)
-                .forEach(PlanInputs::addSource);
+        
         if (call.access().writes()) {
             for (ProviderType provider : needs) {
                 new MachinesWiring(call.invocation()).hostSetup().requireNoBlocker(provider);

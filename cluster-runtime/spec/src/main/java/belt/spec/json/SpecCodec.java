@@ -94,8 +94,7 @@ public final class SpecCodec<T> {
         return Json.compact(encode(spec));
     }
 
-    /// The text that binds a saved plan to a service. It omits the dialect, which plans saved by 0.3.0 lack; the task options
-    /// of the two dialects always differ.
+    /// The text that binds a saved plan to a service. It omits the dialect, because the task options of the two always differ.
     public static String planInput(ServiceSpec spec) {
         // A shipment differs each time that a plan is made.
         List<ProjectMount> mounts =

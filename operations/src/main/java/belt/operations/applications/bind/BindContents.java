@@ -34,7 +34,7 @@ final class BindContents {
     private final Map<Path, ProjectMount> mounts = new HashMap<>();
     private final List<BindPlan.Source> sources = new ArrayList<>();
     private final Set<Path> missing = new TreeSet<>();
-    private final boolean format1 = Format1Binds.find().isPresent();
+    
 
     BindContents(
             Shipment shipment,
@@ -117,17 +117,15 @@ final class BindContents {
                         .orElseGet(() ->
                                 state.exists(volume)
                                         ? wasSeededOnce(volume)
-                                        : startsAsData(root, volume));
+                                        : startsAsData(root));
         ProjectMount mount = once ? seed(bind, root, volume) : merged.plan(bind, root, volume);
         warnAboutOtherOrigin(bind, root, volume);
         return mount;
     }
 
     /// A journal that is mounted beside its database belongs to it, even while both are empty.
-    private boolean startsAsData(Path root, String volume) {
-        if (format1) {
-            return ProjectMount.isDataVolume(volume);
-        }
+    private boolean startsAsData(Path root) {
+        
         Path main = Path.of(DatabaseFiles.mainFile(root.toString()));
         return LocalFiles.isDatabase(root) || (!main.equals(root) && Files.isRegularFile(main));
     }
@@ -220,7 +218,7 @@ final class BindContents {
             image = seed.reference();
         }
         return new ProjectMount(
-                        volume, image, true, versions.origin(bind, state.findDeployed(volume)))
+                        volume, image, true, bind.project().toString())
                 .withShipment(shipment);
     }
 }

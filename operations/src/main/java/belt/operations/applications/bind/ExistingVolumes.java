@@ -73,9 +73,7 @@ record ExistingVolumes(
                         notices.accept(
                                 "%s gets a new volume, without the data in %s. If this project is %s, deploy it under that name"
                                         .formatted(path(volume), volume.name(), volume.stack())));
-        return Format1Binds.find()
-                .map(saved -> saved.addTo(found, project, directory()))
-                .orElse(found);
+        return found;
     }
 
     /// Whether the project already has these paths as read-only files, and is therefore not the volume's renamed owner.

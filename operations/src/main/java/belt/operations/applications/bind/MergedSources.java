@@ -27,7 +27,7 @@ final class MergedSources {
     private final BindState state;
     private final Consumer<String> notices;
     private final Set<String> edited = new HashSet<>();
-    private final boolean format1 = Format1Binds.find().isPresent();
+    
 
     /// @param sources receives the lines of the plan
     /// @param missing receives the sources to create
@@ -91,8 +91,7 @@ final class MergedSources {
                         each ->
                                 dumps.contains(each)
                                         ? Treatment.EXCLUDE
-                                        : format1
-                                                        || replacing.stream()
+                                        : replacing.stream()
                                                                 .anyMatch(inner ->
                                                                         inner.startsWith(each))
                                                 ? Treatment.INCLUDE
@@ -150,12 +149,10 @@ final class MergedSources {
                 volume,
                 version,
                 false,
-                versions.origin(bind, unchanged),
+                bind.project().toString(),
                 unchanged.map(ProjectMount::dataPaths).orElse(data),
                 files,
-                format1
-                        ? null
-                        : shipment.forVolume(
+                 shipment.forVolume(
                                 state.findNewest(volume).map(ProjectMount::sequence).orElse(0L)
                                         + 1));
     }
@@ -165,7 +162,7 @@ final class MergedSources {
         // Version 0.3.0 marked this case as a seed, and older nodes still need that for a volume
         // with files.
         return state.findDeployed(volume)
-                .filter(each -> each.seedOnly() || format1 || state.isOnOlderNode(volume))
+                .filter(each -> each.seedOnly()  || state.isOnOlderNode(volume))
                 .orElse(
                         new ProjectMount(
                                         volume,

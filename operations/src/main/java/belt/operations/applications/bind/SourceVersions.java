@@ -39,11 +39,10 @@ record SourceVersions(
 
     /// Once packed images are in use, an older node that joins does not change any version.
     private boolean canPack() {
-        return Format1Binds.find().isEmpty()
-                && (state.services().values().stream()
+        return state.services().values().stream()
                                 .flatMap(spec -> spec.container().projectMounts().stream())
                                 .anyMatch(each -> FileIndex.isPacked(each.image()))
-                        || state.stored().supportsPacks());
+                        || state.stored().supportsPacks();
     }
 
     /// Like {@link #format}, and adds the {@link KeptFiles} of the previous version.
@@ -235,10 +234,4 @@ record SourceVersions(
         return version.equals(image.reference()) ? image : null;
     }
 
-    /// Version 0.3.0 kept the origin of a version that another checkout had shipped.
-    String origin(Bind bind, Optional<ProjectMount> same) {
-        return same.filter(_ -> Format1Binds.find().isPresent())
-                .map(ProjectMount::origin)
-                .orElse(bind.project().toString());
-    }
 }

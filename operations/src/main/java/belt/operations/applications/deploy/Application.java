@@ -11,7 +11,6 @@ import belt.operations.applications.compose.ProjectConverter;
 import belt.operations.applications.compose.ProjectFileSources;
 import belt.operations.applications.compose.ProjectReader;
 import belt.operations.applications.compose.ServiceGraph;
-import belt.operations.applications.project.DeployedProject;
 import belt.operations.applications.project.ProjectPlan;
 import belt.operations.applications.relocation.PlannedNode;
 import belt.operations.applications.stack.ImageLogins;
@@ -26,7 +25,6 @@ import belt.operations.applications.stack.StackPlanner;
 import belt.operations.applications.stack.StackSpec;
 import belt.operations.workspace.invocation.Environment;
 import belt.operations.workspace.invocation.Reporter;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -40,8 +38,7 @@ public final class Application {
         ALWAYS,
         /// Containers that have completed successfully are not a reason to deploy, so a repeated command has nothing to do.
         WITH_CHANGES,
-        /// As in the plans that version 0.3.0 saved: exited containers are replaced, and dependents are not restarted.
-        RECREATE,
+        
         NEVER
     }
 
@@ -162,10 +159,7 @@ public final class Application {
                         .collect(Collectors.toSet());
         Optional<ExistingProject> existing =
                 ExistingProject.find(manager, spec, live, inactive, out);
-        var replaced = new HashSet<>(recreated);
-        if (restarts == Restarts.RECREATE) {
-            replaced.addAll(DeployedProject.exited(manager, live.of(spec.name()).services()));
-        }
+        
         boolean keepsInactive = options.leftovers() != StackPlan.Leftovers.REMOVE_OWN;
         ProjectPlan plan =
                 ProjectPlan.of(
@@ -180,10 +174,7 @@ public final class Application {
                                                         .map(ServiceSummary::name)
                                                         .anyMatch(name::equals)),
                         live,
-                        new ProjectPlan.Options(replaced, inactive, options));
-        if (restarts != Restarts.RECREATE) {
-            plan = plan.restartingDependents(ServiceGraph.ofRestarts(compose));
-        }
+                        new ProjectPlan.Options(recreated, inactive, options)).restartingDependents(ServiceGraph.ofRestarts(compose));
         if (existing.isPresent()) {
             return Adoption.addTo(plan, existing.get());
         }

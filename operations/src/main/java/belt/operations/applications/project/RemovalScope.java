@@ -104,10 +104,10 @@ public record RemovalScope(
                                                         volume)));
     }
 
-    /// @param oneOffs whether one-off containers go with their services
-    public boolean selects(ServiceSummary service, boolean orphans, boolean oneOffs) {
+    /// One-off containers count as orphans.
+    public boolean selects(ServiceSummary service, boolean orphans) {
         String name = service.labels().getOrDefault(OneOff.LABEL, service.name());
         return (services.contains(name) || (orphans && !defined.contains(name)))
-                && (oneOffs || !OneOff.isOne(service.spec()));
+                && (orphans || !OneOff.isOne(service.spec()));
     }
 }

@@ -194,7 +194,7 @@ public record Relocation(
                         + ")");
     }
 
-    /// Saved plans, including those of version 0.3.0, depend on the order.
+    /// Saved plans depend on the order.
     public List<PlannedChange> planned() {
         Comparator<PlannedChange> order =
                 Comparator.comparing(

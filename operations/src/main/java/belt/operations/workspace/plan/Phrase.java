@@ -2,8 +2,6 @@ package belt.operations.workspace.plan;
 
 import java.util.Collection;
 import java.util.List;
-import java.util.function.Function;
-import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -103,7 +101,17 @@ public sealed interface Phrase {
     record Template(String id, String wording, List<Phrase> arguments) implements Phrase {
         @Override
         public String text() {
-            return fill(UnaryOperator.identity(), Phrase::text);
+            var text = new StringBuilder();
+            int at = 0;
+            for (int open = wording.indexOf('{'); open >= 0; open = wording.indexOf('{', at)) {
+                String value = arguments.get(wording.charAt(open + 1) - '0').text();
+                text.append(wording, at, open).append(value);
+                at = wording.indexOf('}', open) + 1;
+                if (wording.charAt(open + 2) == '|') {
+                    text.append(' ').append(wording, open + 3, at - 1).append(value.equals("1") ? "" : "s");
+                }
+            }
+            return text.append(wording.substring(at)).toString();
         }
 
         @Override
@@ -111,20 +119,5 @@ public sealed interface Phrase {
             return Stream.concat(Stream.of(id), arguments.stream().map(Phrase::data)).toList();
         }
 
-        /// Fills in the placeholders, converting the fixed words and the arguments separately.
-        public String fill(UnaryOperator<String> words, Function<Phrase, String> argument) {
-            var text = new StringBuilder();
-            int at = 0;
-            for (int open = wording.indexOf('{'); open >= 0; open = wording.indexOf('{', at)) {
-                Phrase value = arguments.get(wording.charAt(open + 1) - '0');
-                text.append(words.apply(wording.substring(at, open))).append(argument.apply(value));
-                at = wording.indexOf('}', open) + 1;
-                if (wording.charAt(open + 2) == '|') {
-                    String plural = value.text().equals("1") ? "" : "s";
-                    text.append(words.apply(" " + wording.substring(open + 3, at - 1) + plural));
-                }
-            }
-            return text.append(words.apply(wording.substring(at))).toString();
-        }
     }
 }

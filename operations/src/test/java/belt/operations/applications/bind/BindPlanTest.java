@@ -597,25 +597,6 @@ class BindPlanTest {
     }
 
     @Test
-    void aPlanOfFormat1KeepsItsChoiceOfFilesAndData() throws IOException {
-        write("app/code", "x");
-        write("app/cache/a", "x");
-        write("data/a", "x");
-        var saved =
-                new Format1Binds(
-                        List.of(
-                                "+ bind ./app  files, shipped to volume shop_bind-files-app, which keeps what containers write",
-                                "+ bind ./data  data in volume shop_bind-data-data, seeded once"));
-        BindPlan plan =
-                ScopedValue.where(Format1Binds.CURRENT, saved)
-                        .call(() -> plan("./app:/a, ./app/cache:/b, ./data:/c"));
-
-        assertThat(shipped(plan))
-                .extracting(mount -> mount.source() + " " + mount.seedOnly())
-                .containsExactly("shop_bind-files-app false", "shop_bind-data-data true");
-    }
-
-    @Test
     void aShippedFileThatACommandHasReplacedIsNoChange() throws IOException {
         write("site/sitemap.xml", "shipped");
         BindPlan first = plan("./site:/a");
