@@ -92,7 +92,7 @@ public final class MirrorOps {
             Optional<TypedResource<MirrorLease>> seen,
             Map<String, Bytes> parts) {
         var changes = new ArrayList<ResourceChange>();
-        // The lease's legacy form is a secret, which needs an id and content.
+        // Like every kind with a SecretForm, the lease has a secret id.
         changes.add(
                 ResourceChange.put(MirrorLease.KIND, MirrorLease.NAME, version(seen), lease)
                         .withSecret(Bytes.empty()));

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 /// @param earlier the oldest first
 /// @param deployment the id of the latest deployment or rollback; no other one may continue
 /// @param finished whether it has succeeded
-/// @param changed the services that it has created, changed or removed; only version 0.3.0 reads them
+/// @param changed the services that it has created, changed or removed; nothing reads them
 /// @param prerequisites those of the current release
 /// @param skippedJobs the jobs of the current release that a rollback did not restore, because that would have run them again
 /// @param currentSaved whether the last of `earlier` is still the current release, which `compose down` saved before it removed services
