@@ -87,6 +87,7 @@ class StateMigrationTest {
                                 .withDataKey(key.text()),
                         0));
         cluster.join(Specs.node("node1"));
+        cluster.join(Specs.node("node2"));
     }
 
     private Action secret(String name, Map<String, String> labels) {
@@ -111,13 +112,13 @@ class StateMigrationTest {
         return mirror.lease(new MirrorLease(holder, holder, "up", LEASE), "").holder();
     }
 
-    /// A service with the hash that 0.1.0 computed for `{image: hello, replicas: 2, env: {A: '1'}, ports: [80]}`.
+    /// A service with the hash that 0.1.0 computed for `{image: hello, replicas: 2, env: {A: '1'}, ports: ['80@host']}`.
     private static ServiceSpec fromFile() {
         return ServiceSpec.ofImage("web", "hello")
                 .withReplicas(2)
                 .changeContainer(container -> container.env(List.of("A=1")))
-                .withPorts(List.of(new PortConfig("", Protocol.TCP, 80, 0, PublishMode.INGRESS)))
-                .withLabel("belt.yaml.hash", "9b2c12f8129faf88d35b");
+                .withPorts(List.of(new PortConfig("", Protocol.TCP, 80, 0, PublishMode.HOST)))
+                .withLabel("belt.yaml.hash", "77fccb10a9883f852ba9");
     }
 
     private Service service(ServiceId id) {
@@ -197,7 +198,7 @@ class StateMigrationTest {
                                                         Protocol.TCP,
                                                         80,
                                                         30000,
-                                                        PublishMode.INGRESS))),
+                                                        PublishMode.HOST))),
                         Action.ANY_VERSION));
         cluster.settle();
         List<Task> tasks = store.read(view -> List.copyOf(view.tasksOf(id)));
@@ -216,7 +217,7 @@ class StateMigrationTest {
         assertThat(service(id).spec().labels().get("belt.yaml.applied"))
                 .isEqualTo(
                         """
-                        {"constraints":[],"env":["A"],"keys":["image","replicas"],"labels":[],"ports":["80/tcp"]}\
+                        {"constraints":[],"env":["A"],"keys":["image","replicas"],"labels":[],"ports":["80/tcp@host"]}\
                         """);
         assertThat(service(id).previousSpec()).isNull();
         assertThat(service(id).updateStatus()).isNull();
