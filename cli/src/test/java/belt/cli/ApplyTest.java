@@ -102,5 +102,4 @@ class ApplyTest {
 
         assertThat(cluster.versions(List.of("node1"))).containsExactly(version);
     }
-
 }

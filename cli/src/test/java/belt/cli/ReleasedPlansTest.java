@@ -26,9 +26,20 @@ import org.junit.jupiter.api.io.TempDir;
 class ReleasedPlansTest {
     private static final Path RECORDED = Path.of("src/test/resources/plans-0.4.0.jsonl");
 
-    /// These plans depend on a port, a key or the time, so they are checked only while recording.
+    /// These plans depend on a port, a key, the time or the path of a machine, so they are checked only while recording.
     private static final List<String> NOT_PORTABLE =
-            List.of("machine env", "monitor up", "operator renew");
+            List.of(
+                    "machine env",
+                    "monitor up",
+                    "operator renew",
+                    "apply",
+                    "machine kill",
+                    "machine restart",
+                    "machine start",
+                    "machine stop",
+                    "restart",
+                    "start",
+                    "stop");
 
     private static final List<String> MORE_COMMANDS =
             List.of(
@@ -116,7 +127,7 @@ class ReleasedPlansTest {
                                 command(plan),
                                 () -> {
                                     write("p.plan", plan.toString());
-world.run().belt(0, "apply", "--plan", "p.plan");
+                                    world.run().belt(0, "apply", "--plan", "p.plan");
                                 }));
     }
 
@@ -131,7 +142,12 @@ world.run().belt(0, "apply", "--plan", "p.plan");
 
         world.run().belt(6, "apply", "p.plan");
 
-        assertThat(world.run().err).contains("'belt stop node2'", "then: ~ machine node2  stop", "plan.outdated", "belt plan --save p.plan stop node2");
+        assertThat(world.run().err)
+                .contains(
+                        "'belt stop node2'",
+                        "then: ~ machine node2  stop",
+                        "plan.outdated",
+                        "belt plan --save p.plan stop node2");
         assertThat(world.takeChanges()).isEmpty();
     }
 

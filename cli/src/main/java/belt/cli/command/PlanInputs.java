@@ -41,7 +41,7 @@ public final class PlanInputs {
 
     private final List<String> digests = new ArrayList<>();
     private final Map<Path, String> fileDigests = new HashMap<>();
-    
+
     private final Path planFile;
     private final boolean saved;
     private PlanContent content = PlanContent.EMPTY;
@@ -144,7 +144,6 @@ public final class PlanInputs {
     private void addFile(String name, Path file) {
         if (Files.isRegularFile(file) && !file.equals(planFile)) {
             digests.add(name + " " + fileDigests.computeIfAbsent(file, PlanInputs::digestOfFile));
-            
         }
     }
 

@@ -86,10 +86,12 @@ public final class ComposePart {
         compose.notices().forEach(out::warn);
         Application application =
                 Application.read(
-                        environment,
-                        out,
-                        compose.name().isEmpty() ? file.name() : compose.name(),
-                        compose, registryAuth).withRestarts(Application.Restarts.WITH_CHANGES);
+                                environment,
+                                out,
+                                compose.name().isEmpty() ? file.name() : compose.name(),
+                                compose,
+                                registryAuth)
+                        .withRestarts(Application.Restarts.WITH_CHANGES);
         refuseSharedPorts(file, application.spec());
         application.spec().requireWildcardZones(() -> file.dns().map(DnsEntry::settings));
         return new ComposePart(

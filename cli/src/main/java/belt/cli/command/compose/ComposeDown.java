@@ -95,7 +95,7 @@ final class ComposeDown implements Command {
         RemovalScope scope = scope(call, live.of(name), releases.orElse(StackReleases.NONE));
         boolean orphans = call.has(removeOrphans) || project.removesOrphans(call);
         boolean reset = call.has(volumes) && call.arguments().isEmpty();
-        
+
         boolean hasReleases =
                 releases.isPresent()
                         || live.of(name).services().stream()
@@ -105,7 +105,7 @@ final class ComposeDown implements Command {
                         name,
                         live,
                         service -> scope.selects(service, orphans),
-                        hasReleases && !reset );
+                        hasReleases && !reset);
         Map<String, ServiceSpec> images = findImages(call, scope, removal);
         VolumeDeletion deletion = new DataWiring(call.invocation()).volumeDeletion();
         List<VolumeDeletion.Target> targets =
@@ -114,7 +114,7 @@ final class ComposeDown implements Command {
         DeploymentPorts ports = DeployRun.portsOfRemoval(call, List.of(removal.plan()));
         changes.addAll(ports.plan());
         images.keySet().forEach(image -> changes.add(PlannedChange.remove("image", image, "")));
-        if (reset  && releases.isPresent() && live.of(name).isEmpty()) {
+        if (reset && releases.isPresent() && live.of(name).isEmpty()) {
             changes.add(PlannedChange.remove("releases", name, ""));
         }
         targets.forEach(each ->

@@ -110,7 +110,7 @@ final class DeployOptions {
             application =
                     application.withSpec(PublishedImages.avoidBuilds(manager, application.spec()));
         }
-        
+
         StackSpec spec = application.spec();
         LiveStack live = LiveStack.of(manager);
         if (oneOff && !call.has(build)) {

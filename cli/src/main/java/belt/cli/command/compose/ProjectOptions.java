@@ -99,7 +99,7 @@ final class ProjectOptions {
         return reader(call).read(targets);
     }
 
-    /// See {@link ProjectReader#readStrictly}. 
+    /// See {@link ProjectReader#readStrictly}.
     Compose readStrictly(Call call, List<String> targets) {
         return reader(call).readStrictly(targets);
     }
@@ -145,7 +145,7 @@ final class ProjectOptions {
     private ProjectReader reader(Call call) {
         if (reader == null) {
             ComposeFiles found = ComposeFiles.require(request(call), environment(call));
-            
+
             reader = new ProjectReader(found, environment(call));
         }
         return reader;

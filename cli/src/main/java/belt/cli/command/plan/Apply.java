@@ -77,10 +77,8 @@ final class Apply implements Command {
                     }
                     execution.inputs().forEach(PlanInputs::add);
                     inputs.addNamedFiles(check.saved().words(), call.io());
-                    check.require(
-                            execution.content(),
-                            
-                            inputs);
+                    check.require(execution.content(), inputs);
+
                     requireUnchanged(check, inputs, execution);
                     return true;
                 };

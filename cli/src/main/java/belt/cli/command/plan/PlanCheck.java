@@ -18,14 +18,20 @@ import java.util.stream.Stream;
 record PlanCheck(SavedPlan saved, String file) {
     private static final int SHOWN = 10;
 
-    
-
     /// @throws BeltException.Conflict if the plan has only its printed lines, which cannot be compared
     void requireSteps() {
         if (saved.format() < SavedPlan.FORMAT) {
             throw outdated(
-                    "the plan for '" + saved.command() + "' in " + file + " is outdated: it has format " + saved.format() + ", without steps to compare",
-                    saved.lines().stream().map(line -> VisibleText.of("then: " + line)).collect(Collectors.joining("\n")));
+                    "the plan for '"
+                            + saved.command()
+                            + "' in "
+                            + file
+                            + " is outdated: it has format "
+                            + saved.format()
+                            + ", without steps to compare",
+                    saved.lines().stream()
+                            .map(line -> VisibleText.of("then: " + line))
+                            .collect(Collectors.joining("\n")));
         }
     }
 
@@ -84,7 +90,9 @@ record PlanCheck(SavedPlan saved, String file) {
     }
 
     private BeltException outdated(String detail) {
-        return outdated("the plan for '" + saved.command() + "' has changed since it was saved to " + file, detail);
+        return outdated(
+                "the plan for '" + saved.command() + "' has changed since it was saved to " + file,
+                detail);
     }
 
     private BeltException outdated(String message, String detail) {

@@ -31,7 +31,7 @@ record SavedPlan(
         List<String> lines,
         List<SavedStep> steps,
         String inputs) {
-    
+
     static final long FORMAT = 2;
 
     /// The command as typed.
@@ -52,7 +52,7 @@ record SavedPlan(
                                 new TreeMap<>(Map.of("data", step.data(), "lines", step.lines())))
                         .toList());
         members.put("inputs", inputs);
-        
+
         try {
             AtomicFile.of(file).write(Json.pretty(members).getBytes(StandardCharsets.UTF_8));
         } catch (IOException e) {

@@ -28,7 +28,7 @@ final class ComposeOptions {
     Compose read(Call call) {
         List<Path> given = call.get(variables).stream().map(call.io()::path).toList();
         List<String> names = names(call);
-        
+
         Compose compose =
                 ComposeReader.read(names, given, call.io().directory(), call.io().environment());
         compose.notices().forEach(call.out()::warn);

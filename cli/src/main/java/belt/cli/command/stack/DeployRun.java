@@ -62,12 +62,10 @@ public final class DeployRun {
         var applications = new ApplicationsWiring(call.invocation());
         Deployment deployment = applications.deployer(logins).check(plan, stack);
         var guard = new RelocationGuard(call, plan.relocation(call.apis().recentManager()));
-        
+
         // Consent to an unprotected route must not open ports that were left closed.
-        boolean accepted =
-                call.prompt().accepts(Risk.EXPOSE)
-                        
-                        && !deployment.opensRoutes();
+        boolean accepted = call.prompt().accepts(Risk.EXPOSE) && !deployment.opensRoutes();
+
         DeploymentPorts ports =
                 applications.deploymentPorts(
                         DeploymentPorts.Request.of(plan, stack.services().keySet(), accepted));

@@ -96,7 +96,7 @@ final class Up implements Command {
                         call.invocation().out(),
                         file,
                         call.has(registryAuth));
-        
+
         for (ClusterFile.Service service : file.services()) {
             if (service.wanted().env().stream().anyMatch(each -> each.contains("${"))) {
                 call.out()
@@ -116,7 +116,6 @@ final class Up implements Command {
             LockoutWatch.of(call).requireAccess(existing);
         }
 
-        
         if (call.access().writes()) {
             for (ProviderType provider : needs) {
                 new MachinesWiring(call.invocation()).hostSetup().requireNoBlocker(provider);

@@ -34,7 +34,6 @@ final class BindContents {
     private final Map<Path, ProjectMount> mounts = new HashMap<>();
     private final List<BindPlan.Source> sources = new ArrayList<>();
     private final Set<Path> missing = new TreeSet<>();
-    
 
     BindContents(
             Shipment shipment,
@@ -115,9 +114,7 @@ final class BindContents {
                 VolumeLayout.findDeclared(same)
                         .map(kind -> kind == BindKind.DATA)
                         .orElseGet(() ->
-                                state.exists(volume)
-                                        ? wasSeededOnce(volume)
-                                        : startsAsData(root));
+                                state.exists(volume) ? wasSeededOnce(volume) : startsAsData(root));
         ProjectMount mount = once ? seed(bind, root, volume) : merged.plan(bind, root, volume);
         warnAboutOtherOrigin(bind, root, volume);
         return mount;
@@ -125,7 +122,7 @@ final class BindContents {
 
     /// A journal that is mounted beside its database belongs to it, even while both are empty.
     private boolean startsAsData(Path root) {
-        
+
         Path main = Path.of(DatabaseFiles.mainFile(root.toString()));
         return LocalFiles.isDatabase(root) || (!main.equals(root) && Files.isRegularFile(main));
     }
@@ -217,8 +214,7 @@ final class BindContents {
             sources.add(new BindPlan.Source(path, description + ", seeded once", seed));
             image = seed.reference();
         }
-        return new ProjectMount(
-                        volume, image, true, bind.project().toString())
+        return new ProjectMount(volume, image, true, bind.project().toString())
                 .withShipment(shipment);
     }
 }

@@ -27,7 +27,6 @@ final class MergedSources {
     private final BindState state;
     private final Consumer<String> notices;
     private final Set<String> edited = new HashSet<>();
-    
 
     /// @param sources receives the lines of the plan
     /// @param missing receives the sources to create
@@ -92,8 +91,7 @@ final class MergedSources {
                                 dumps.contains(each)
                                         ? Treatment.EXCLUDE
                                         : replacing.stream()
-                                                                .anyMatch(inner ->
-                                                                        inner.startsWith(each))
+                                                        .anyMatch(inner -> inner.startsWith(each))
                                                 ? Treatment.INCLUDE
                                                 : treatment(
                                                         root,
@@ -152,9 +150,8 @@ final class MergedSources {
                 bind.project().toString(),
                 unchanged.map(ProjectMount::dataPaths).orElse(data),
                 files,
-                 shipment.forVolume(
-                                state.findNewest(volume).map(ProjectMount::sequence).orElse(0L)
-                                        + 1));
+                shipment.forVolume(
+                        state.findNewest(volume).map(ProjectMount::sequence).orElse(0L) + 1));
     }
 
     /// A mount that leaves the volume's content as it is.
@@ -162,7 +159,7 @@ final class MergedSources {
         // Version 0.3.0 marked this case as a seed, and older nodes still need that for a volume
         // with files.
         return state.findDeployed(volume)
-                .filter(each -> each.seedOnly()  || state.isOnOlderNode(volume))
+                .filter(each -> each.seedOnly() || state.isOnOlderNode(volume))
                 .orElse(
                         new ProjectMount(
                                         volume,

@@ -40,9 +40,9 @@ record SourceVersions(
     /// Once packed images are in use, an older node that joins does not change any version.
     private boolean canPack() {
         return state.services().values().stream()
-                                .flatMap(spec -> spec.container().projectMounts().stream())
-                                .anyMatch(each -> FileIndex.isPacked(each.image()))
-                        || state.stored().supportsPacks();
+                        .flatMap(spec -> spec.container().projectMounts().stream())
+                        .anyMatch(each -> FileIndex.isPacked(each.image()))
+                || state.stored().supportsPacks();
     }
 
     /// Like {@link #format}, and adds the {@link KeptFiles} of the previous version.
@@ -233,5 +233,4 @@ record SourceVersions(
     static @Nullable BindImage upload(BindImage image, String version) {
         return version.equals(image.reference()) ? image : null;
     }
-
 }

@@ -38,7 +38,7 @@ public final class Application {
         ALWAYS,
         /// Containers that have completed successfully are not a reason to deploy, so a repeated command has nothing to do.
         WITH_CHANGES,
-        
+
         NEVER
     }
 
@@ -159,22 +159,24 @@ public final class Application {
                         .collect(Collectors.toSet());
         Optional<ExistingProject> existing =
                 ExistingProject.find(manager, spec, live, inactive, out);
-        
+
         boolean keepsInactive = options.leftovers() != StackPlan.Leftovers.REMOVE_OWN;
         ProjectPlan plan =
                 ProjectPlan.of(
-                        manager,
-                        existing.map(each -> planner.adopting(each.binds(spec))).orElse(planner),
-                        ProjectConverter.withInactiveBackups(
-                                existing.map(each -> each.applyTo(spec)).orElse(spec),
-                                compose,
-                                name ->
-                                        keepsInactive
-                                                && live.services().stream()
-                                                        .map(ServiceSummary::name)
-                                                        .anyMatch(name::equals)),
-                        live,
-                        new ProjectPlan.Options(recreated, inactive, options)).restartingDependents(ServiceGraph.ofRestarts(compose));
+                                manager,
+                                existing.map(each -> planner.adopting(each.binds(spec)))
+                                        .orElse(planner),
+                                ProjectConverter.withInactiveBackups(
+                                        existing.map(each -> each.applyTo(spec)).orElse(spec),
+                                        compose,
+                                        name ->
+                                                keepsInactive
+                                                        && live.services().stream()
+                                                                .map(ServiceSummary::name)
+                                                                .anyMatch(name::equals)),
+                                live,
+                                new ProjectPlan.Options(recreated, inactive, options))
+                        .restartingDependents(ServiceGraph.ofRestarts(compose));
         if (existing.isPresent()) {
             return Adoption.addTo(plan, existing.get());
         }

@@ -108,7 +108,9 @@ public sealed interface Phrase {
                 text.append(wording, at, open).append(value);
                 at = wording.indexOf('}', open) + 1;
                 if (wording.charAt(open + 2) == '|') {
-                    text.append(' ').append(wording, open + 3, at - 1).append(value.equals("1") ? "" : "s");
+                    text.append(' ')
+                            .append(wording, open + 3, at - 1)
+                            .append(value.equals("1") ? "" : "s");
                 }
             }
             return text.append(wording.substring(at)).toString();
@@ -118,6 +120,5 @@ public sealed interface Phrase {
         public Object data() {
             return Stream.concat(Stream.of(id), arguments.stream().map(Phrase::data)).toList();
         }
-
     }
 }
