@@ -20,8 +20,6 @@ class ApplyTest {
     /// Printed each time `up` has read the file.
     private static final String READ = "is not expanded";
 
-    private static final String DEPLOY = "stack deploy -d --resolve-image never shop";
-
     private static HostedCluster cluster;
 
     @BeforeAll

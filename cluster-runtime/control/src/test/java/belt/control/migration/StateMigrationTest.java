@@ -20,7 +20,6 @@ import belt.model.PortConfig;
 import belt.model.PortUse;
 import belt.model.Protocol;
 import belt.model.PublishMode;
-import belt.model.Service;
 import belt.model.ServiceId;
 import belt.model.ServiceSpec;
 import belt.model.StoredFile;
@@ -121,10 +120,6 @@ class StateMigrationTest {
                 .withLabel("belt.yaml.hash", "77fccb10a9883f852ba9");
     }
 
-    private Service service(ServiceId id) {
-        return store.read(view -> view.service(id)).orElseThrow();
-    }
-
     @Test
     void movesLabelsAndSecretsAndKeepsThemEncrypted() throws IOException {
         List.of(".mirror/keys-ssh", CREDENTIALS, "mine")
@@ -190,7 +185,7 @@ class StateMigrationTest {
         ServiceId id = cluster.create(fromFile());
         cluster.propose(
                 new Action.PutService(
-                        service(id)
+                        cluster.service(id)
                                 .withPorts(
                                         List.of(
                                                 new PortConfig(
@@ -200,8 +195,10 @@ class StateMigrationTest {
                                                         30000,
                                                         PublishMode.HOST))),
                         Action.ANY_VERSION));
+        cluster.lead();
         cluster.settle();
-        List<Task> tasks = store.read(view -> List.copyOf(view.tasksOf(id)));
+        List<Task> tasks = cluster.running(id);
+        cluster.stopLeading();
         Proposer deposed =
                 actions ->
                         store.read(SystemState::isMigrated)
@@ -212,21 +209,20 @@ class StateMigrationTest {
         assertThatThrownBy(() -> StateMigration.run(store, deposed)).hasMessage("deposed");
 
         migrate();
+        cluster.lead();
         cluster.settle();
 
-        assertThat(service(id).spec().labels().get("belt.yaml.applied"))
+        assertThat(cluster.service(id).spec().labels().get("belt.yaml.applied"))
                 .isEqualTo(
                         """
                         {"constraints":[],"env":["A"],"keys":["image","replicas"],"labels":[],"ports":["80/tcp@host"]}\
                         """);
-        assertThat(service(id).previousSpec()).isNull();
-        assertThat(service(id).updateStatus()).isNull();
+        assertThat(cluster.service(id).previousSpec()).isNull();
+        assertThat(cluster.service(id).updateStatus()).isNull();
         assertThat(resources.list(PortUse.KIND))
                 .extracting(each -> each.value())
                 .containsExactly(new PortUse("web", 80));
-        assertThat(store.<List<Task>>read(view -> List.copyOf(view.tasksOf(id))))
-                .hasSize(2)
-                .containsExactlyInAnyOrderElementsOf(tasks);
+        assertThat(cluster.tasks(id)).hasSize(2).containsExactlyInAnyOrderElementsOf(tasks);
 
         long version = store.read(View::version);
         migrate();
@@ -239,6 +235,6 @@ class StateMigrationTest {
 
         migrate();
 
-        assertThat(service(id).spec().labels()).doesNotContainKey("belt.yaml.applied");
+        assertThat(cluster.service(id).spec().labels()).doesNotContainKey("belt.yaml.applied");
     }
 }
