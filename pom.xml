@@ -151,6 +151,7 @@
       <dependency><groupId>belt</groupId><artifactId>belt-lint</artifactId><version>${project.version}</version><type>pom</type></dependency>
       <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId><version>${version.jspecify}</version></dependency>
       <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId><version>${version.slf4j}</version></dependency>
+      <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-jdk14</artifactId><version>${version.slf4j}</version></dependency>
       <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-simple</artifactId><version>${version.slf4j}</version></dependency>
       <dependency><groupId>org.slf4j</groupId><artifactId>jcl-over-slf4j</artifactId><version>${version.slf4j}</version></dependency>
       <dependency><groupId>com.github.mwiede</groupId><artifactId>jsch</artifactId><version>${version.jsch}</version></dependency>

@@ -27,6 +27,7 @@
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
     <dependency><groupId>org.jline</groupId><artifactId>jline-reader</artifactId></dependency>
     <dependency><groupId>org.jline</groupId><artifactId>jline-terminal-ffm</artifactId></dependency>
+    <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-jdk14</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>org.snakeyaml</groupId><artifactId>snakeyaml-engine</artifactId></dependency>
     <dependency><groupId>belt</groupId><artifactId>belt-provider-spi</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>belt</groupId><artifactId>belt-provider-local</artifactId><scope>runtime</scope></dependency>
@@ -42,7 +43,7 @@
     <dependency><groupId>belt</groupId><artifactId>belt-control</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>belt</groupId><artifactId>belt-http</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>belt</groupId><artifactId>belt-provision</artifactId><type>test-jar</type><scope>test</scope></dependency>
-    <!-- a real cluster in the tests' process; it logs through belt's provider -->
+    <!-- a real cluster in the tests' process; it logs to belt's file -->
     <dependency>
       <groupId>belt</groupId><artifactId>beltd</artifactId><scope>test</scope>
       <exclusions><exclusion><groupId>org.slf4j</groupId><artifactId>slf4j-simple</artifactId></exclusion></exclusions>
@@ -87,23 +88,6 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
-          <execution>
-            <id>picocli-sources</id>
-            <phase>prepare-package</phase>
-            <goals><goal>unpack</goal></goals>
-            <configuration>
-              <artifactItems>
-                <artifactItem>
-                  <groupId>info.picocli</groupId>
-                  <artifactId>picocli</artifactId>
-                  <version>${version.picocli}</version>
-                  <classifier>sources</classifier>
-                </artifactItem>
-              </artifactItems>
-              <outputDirectory>${project.build.directory}/picocli-sources</outputDirectory>
-              <includes>picocli/*.java,META-INF/*</includes>
-            </configuration>
-          </execution>
           <execution>
             <id>class-path</id>
             <phase>package</phase>

@@ -27,36 +27,18 @@ public final class TrimJars {
 
     private static void copy(Path from, Path to, String arch) throws IOException {
         try (var jar = new ZipFile(from.toFile())) {
-            if (jar.stream().allMatch(entry -> wanted(entry.getName(), arch) && !isOwnClass(entry))) {
+            if (jar.stream().allMatch(entry -> wanted(entry.getName(), arch))) {
                 Files.copy(from, to);
             } else {
                 try (var out = new ZipOutputStream(new BufferedOutputStream(Files.newOutputStream(to)))) {
                     for (ZipEntry entry : jar.stream().filter(each -> wanted(each.getName(), arch)).toList()) {
-                        if (isOwnClass(entry)) {
-                            copyOwnClass(jar, entry, out);
-                        } else {
-                            copy(jar, entry, out);
-                        }
+                        copy(jar, entry, out);
                     }
                 }
             }
         }
         // the AOT cache identifies a jar by its modification time
         Files.setLastModifiedTime(to, FileTime.from(Files.getLastModifiedTime(from).toInstant()));
-    }
-
-    private static boolean isOwnClass(ZipEntry entry) {
-        return entry.getName().startsWith("belt/") && entry.getName().endsWith(".class");
-    }
-
-    private static void copyOwnClass(ZipFile jar, ZipEntry entry, ZipOutputStream out) throws IOException {
-        var copy = new ZipEntry(entry.getName());
-        copy.setTime(entry.getTime());
-        out.putNextEntry(copy);
-        try (var in = jar.getInputStream(entry)) {
-            out.write(RecordMethods.expand(in.readAllBytes()));
-        }
-        out.closeEntry();
     }
 
     private static void copy(ZipFile jar, ZipEntry entry, OutputStream out) throws IOException {

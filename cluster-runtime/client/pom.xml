@@ -15,6 +15,7 @@
     <dependency><groupId>belt</groupId><artifactId>belt-core</artifactId></dependency>
     <dependency><groupId>belt</groupId><artifactId>belt-model</artifactId></dependency>
     <dependency><groupId>belt</groupId><artifactId>belt-spec</artifactId></dependency>
-    <dependency><groupId>belt</groupId><artifactId>belt-pki</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>belt</groupId><artifactId>belt-pki</artifactId></dependency>
+    <dependency><groupId>org.apache.httpcomponents.core5</groupId><artifactId>httpcore5</artifactId></dependency>
   </dependencies>
 </project>

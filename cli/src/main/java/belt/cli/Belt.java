@@ -49,7 +49,8 @@ import belt.cli.command.upgrade.UpgradeCommands;
 import belt.cli.command.volume.VolumeCommands;
 import belt.cli.help.CommandHelp;
 import belt.cli.help.Overview;
-import belt.cli.log.FileLoggers;
+import belt.cli.log.LogFile;
+import belt.cli.log.Logs;
 import belt.cli.output.FailureReport;
 import belt.cli.output.Style;
 import belt.cli.parse.ArgumentSyntax;
@@ -78,6 +79,10 @@ import org.slf4j.LoggerFactory;
 
 /// The `belt` command, callable in-process. {@link Main} only adapts it to the operating system.
 public final class Belt {
+    static {
+        Logs.writeTo(LogFile.standard());
+    }
+
     private final Io io;
     private final Tree tree;
     private final Interrupts interrupts;
@@ -237,9 +242,8 @@ public final class Belt {
         rejectSavedDryRun(call);
         refuseLatePlan(call, found.behind());
         recorded = spec.recorded() && !call.planning(); // a plan changes nothing
-        if (call.get(Globals.VERBOSE) > 1
-                && LoggerFactory.getILoggerFactory() instanceof FileLoggers loggers) {
-            endEcho = loggers.echoTo(io.err());
+        if (call.get(Globals.VERBOSE) > 1) {
+            endEcho = Logs.echoTo(io.err());
         }
         UnusedOptions.check(call);
         if (spec.group() != Spec.Group.BELT
@@ -376,9 +380,7 @@ public final class Belt {
         int exit = exits.applyAsInt(problem);
         if (problem instanceof BeltException.Bug) {
             LoggerFactory.getLogger(Belt.class).error("a bug", problem);
-            if (LoggerFactory.getILoggerFactory() instanceof FileLoggers loggers) {
-                problem.withDetail("for details, see " + loggers.file().path());
-            }
+            problem.withDetail("for details, see " + LogFile.standard().path());
         }
         if (TerminalPrompt.isDeclined(problem) && !style.format().equals("json")) {
             // no failure to explain; the exit code still keeps a command behind && from running

@@ -19,9 +19,6 @@ public final class Main {
     private Main() {}
 
     public static void main(String[] args) {
-        if (Boolean.getBoolean("belt.preload")) {
-            Preload.start();
-        }
         Io io = io();
         if (io.sudo().isPresent()) {
             // Only a signal runs shutdown hooks.
@@ -29,7 +26,8 @@ public final class Main {
         }
         int status = Belt.run(args, io);
         io.handOverFiles();
-        ProcessExit.now(status);
+        Runtime.getRuntime()
+                .halt(status); // thread pools of libraries must not keep the process alive
     }
 
     /// The process's own streams and surroundings.

@@ -2,8 +2,6 @@ package belt.cli;
 
 import belt.cli.term.Io;
 import belt.cli.term.Terminals;
-import belt.client.Credentials;
-import belt.client.tls.JdkSession;
 import belt.operations.workspace.state.ClusterState;
 import belt.operations.workspace.state.Workspace;
 import java.io.IOException;
@@ -11,8 +9,6 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,9 +20,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/// The training runs from which the build makes the AOT caches: the commands that should start fast, in one process, in
-/// a folder of its own. There are four, because a command loads everything in the cache that it uses: for commands that only
-/// print, that only read records (argument `records`), that only call a manager's API (`api`), and that talk to machines (`journey`).
+/// The training run from which the build makes the AOT cache: the commands that should start fast, in one process and a temporary
+/// directory.
 /// Nothing here may need root, a terminal, or a network beyond loopback. A new command that people type often belongs here.
 final class Training {
     private static final List<List<String>> COMMANDS =
@@ -100,11 +95,7 @@ final class Training {
                     "stack deploy -y -d -c stack.yaml --resolve-image never shop",
                     "stack deploy -y -d -c stack.yaml shop",
                     "compose -p demo ps",
-                    "compose -p demo logs");
-
-    /// The same for commands that use the largest cache.
-    private static final List<String> WITH_MANAGER_AND_MACHINES =
-            List.of(
+                    "compose -p demo logs",
                     "stack deploy --detach demo",
                     "compose -p demo up -d --build --timeout 1s",
                     "exec web true",
@@ -136,8 +127,7 @@ final class Training {
                 deploy: {replicas: 2, update_config: {order: start-first}}
             """;
 
-    /// Commands on a recorded cloud machine, without requests to the provider. None of them fails or makes the JVM
-    /// generate classes, since every command that uses the cache would load the classes for that.
+    /// Commands on a recorded cloud machine, without requests to the provider.
     private static final List<List<String>> RECORDS =
             List.of(
                     List.of("ls"),
@@ -154,6 +144,7 @@ final class Training {
             "labels":{"tier":"web"},"createdAt":"2026-01-01T00:00:00Z"}
             """;
 
+    private static final Terminals TERMINAL = new Terminals(true, true, true);
     private static final Duration LIMIT = Duration.ofSeconds(2);
     private static final Duration MANAGER_LIMIT = Duration.ofSeconds(20);
 
@@ -162,24 +153,15 @@ final class Training {
     public static void main(String[] args) {
         try {
             Belt.run(new String[] {"version"}, Main.io());
-            var _ = ProcessExit.hasOtherRunnableThreads();
             Path directory = Files.createTempDirectory("belt-training-");
             try {
-                String kind = args.length > 0 ? args[0] : "";
-                if (kind.equals("journey")) {
-                    SETUP.forEach(words -> run(io(directory, Terminals.NONE), words));
-                    JOURNEY.forEach(words -> limited(words, io(directory, Terminals.NONE), LIMIT));
-                    withManager(directory);
-                } else if (kind.equals("api")) {
-                    withManagerProcess(directory);
-                } else if (kind.equals("records")) {
-                    records(directory);
-                }
-                if (!kind.equals("records") && !kind.equals("api")) {
-                    for (Terminals terminals :
-                            List.of(Terminals.NONE, new Terminals(true, true, true))) {
-                        COMMANDS.forEach(words -> run(io(directory, terminals), words));
-                    }
+                records(Files.createDirectory(directory.resolve("cloud")));
+                Path project = Files.createDirectory(directory.resolve("project"));
+                SETUP.forEach(words -> run(io(project, Terminals.NONE), words));
+                JOURNEY.forEach(words -> limited(words, io(project, Terminals.NONE), LIMIT));
+                withManager(project);
+                for (Terminals terminals : List.of(Terminals.NONE, TERMINAL)) {
+                    COMMANDS.forEach(words -> run(io(project, terminals), words));
                 }
             } finally {
                 remove(directory);
@@ -214,60 +196,19 @@ final class Training {
     private static void withManager(Path directory) throws IOException {
         ClusterState cluster = prepare(directory);
         try (var manager = new TrainingManager(cluster)) {
-            String port = Integer.toString(manager.port());
-            callManager(directory, port, WITH_MANAGER);
-            callManager(directory, port, WITH_MANAGER_AND_MACHINES);
-            limited(List.of("ssh", "node1", "--", "true"), io(directory, Terminals.NONE), LIMIT);
-            // Cloud providers, and systems without OpenSSL, use the JDK's TLS client.
-            try (var socket = new Socket(InetAddress.getLoopbackAddress(), manager.port())) {
-                JdkSession.over(
-                                socket,
-                                Credentials.read(cluster.certificates()).context(),
-                                "127.0.0.1")
-                        .handshake();
-            }
+            Map<String, String> env =
+                    Map.of(
+                            "BELT_API_PORT",
+                            Integer.toString(manager.port()),
+                            "PATH",
+                            directory.resolve("bin").toString());
+            Io io = io(directory, Terminals.NONE, env);
+            WITH_MANAGER.forEach(
+                    command -> limited(List.of(command.split(" ")), io, MANAGER_LIMIT));
+            limited(List.of("ssh", "node1", "--", "true"), io, LIMIT);
+            cluster.markShared();
+            limited(List.of("service", "ls"), io(directory, TERMINAL, env), MANAGER_LIMIT);
         }
-    }
-
-    /// The manager runs in another process, so that its TLS classes stay out of the cache.
-    private static void withManagerProcess(Path directory) throws IOException {
-        Process manager =
-                new ProcessBuilder(
-                                System.getProperty("java.home") + "/bin/java",
-                                "-XX:TieredStopAtLevel=1",
-                                "-XX:+UseSerialGC",
-                                "-Xlog:disable",
-                                "-cp",
-                                System.getProperty("java.class.path"),
-                                TrainingManager.class.getName(),
-                                directory.toString())
-                        .redirectError(ProcessBuilder.Redirect.INHERIT)
-                        .start();
-        try (var output = manager.inputReader()) {
-            String port = output.readLine();
-            if (port == null) {
-                throw new IOException("the training manager did not start");
-            }
-            callManager(directory, port, WITH_MANAGER);
-            Workspace.find(directory).require("demo").markShared();
-            limited(
-                    List.of("service", "ls"),
-                    io(directory, new Terminals(true, true, true), Map.of("BELT_API_PORT", port)),
-                    MANAGER_LIMIT);
-        } finally {
-            manager.destroy();
-        }
-    }
-
-    private static void callManager(Path directory, String port, List<String> commands) {
-        Preload.start();
-        ProcessExit.train();
-        Io io =
-                io(
-                        directory,
-                        Terminals.NONE,
-                        Map.of("BELT_API_PORT", port, "PATH", directory.resolve("bin").toString()));
-        commands.forEach(command -> limited(List.of(command.split(" ")), io, MANAGER_LIMIT));
     }
 
     private static void records(Path directory) throws IOException {
@@ -277,7 +218,7 @@ final class Training {
         String second = MACHINE.replace("node1", "node2"); // a single machine is never compared
         Files.writeString(directory.resolve(".belt/demo/machines.jsonl"), MACHINE + second);
         RECORDS.forEach(words -> run(plain, words));
-        RECORDS.forEach(words -> run(io(directory, new Terminals(true, true, true)), words));
+        RECORDS.forEach(words -> run(io(directory, TERMINAL), words));
     }
 
     private static void run(Io io, List<String> words) {

@@ -1,6 +1,5 @@
 package belt.cli;
 
-import belt.cli.term.Io;
 import belt.model.ContainerFeatures;
 import belt.operations.workspace.cluster.ClusterKeys;
 import belt.operations.workspace.state.ClusterState;
@@ -16,11 +15,9 @@ import java.io.BufferedReader;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStreamReader;
-import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.security.KeyPair;
 import java.time.InstantSource;
 import java.util.List;
@@ -126,16 +123,6 @@ final class TrainingManager implements AutoCloseable {
     /// The number of accepted connections.
     int connections() {
         return connections.get();
-    }
-
-    /// Prepares the directory in the argument, prints the port, and serves until standard input ends.
-    public static void main(String[] args) throws IOException {
-        try (var manager = new TrainingManager(Training.prepare(Path.of(args[0])))) {
-            Io io = Main.io();
-            io.out().println(manager.port());
-            io.out().flush();
-            io.in().transferTo(OutputStream.nullOutputStream());
-        }
     }
 
     private void accept() {

@@ -116,7 +116,13 @@ class ArchitectureTest extends ArchitectureContract {
                             "belt.gateway..",
                             List.of("belt.http..", "belt.client..", "belt.spec..")),
                     Map.entry("belt.templates..", List.of("io.pebbletemplates..")),
-                    Map.entry("belt.client..", List.of("belt.model..", "belt.spec..")));
+                    Map.entry(
+                            "belt.client..",
+                            List.of(
+                                    "belt.model..",
+                                    "belt.spec..",
+                                    "belt.pki..",
+                                    "org.apache.hc.core5..")));
 
     @Override
     protected Map<String, List<String>> mayImport() {

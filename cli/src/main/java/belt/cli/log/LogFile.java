@@ -1,16 +1,15 @@
 package belt.cli.log;
 
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.StringWriter;
+import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
-import org.jspecify.annotations.Nullable;
+import java.nio.file.attribute.PosixFilePermissions;
 
 /// `$XDG_STATE_HOME/belt/belt.log`, made with the first line; rotated at 5 MB, with one old file kept. Logging never
-/// fails.
+/// fails. Each message is one append, so all belt processes share the file; `FileHandler` would give each its own.
 public final class LogFile {
     private static final long MAX_BYTES = 5_000_000;
 
@@ -39,12 +38,7 @@ public final class LogFile {
         return path;
     }
 
-    synchronized void append(String line, @Nullable Throwable cause) {
-        var text = new StringWriter();
-        text.append(line).append('\n');
-        if (cause != null) {
-            cause.printStackTrace(new PrintWriter(text, true));
-        }
+    synchronized void append(String text) {
         try {
             Path folder = path.toAbsolutePath().getParent();
             if (folder != null && !Files.isDirectory(folder)) {
@@ -56,10 +50,23 @@ public final class LogFile {
                         path.resolveSibling(path.getFileName() + ".1"),
                         StandardCopyOption.REPLACE_EXISTING);
             }
-            Files.writeString(
-                    path, text.toString(), StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+            if (!Files.exists(path)) {
+                createPrivately();
+            }
+            Files.writeString(path, text, StandardOpenOption.APPEND);
         } catch (IOException _) {
             // a log that cannot be written is no reason to fail
+        }
+    }
+
+    private void createPrivately() throws IOException {
+        try {
+            Files.createFile(
+                    path,
+                    PosixFilePermissions.asFileAttribute(
+                            PosixFilePermissions.fromString("rw-------")));
+        } catch (FileAlreadyExistsException _) {
+            // another process was faster
         }
     }
 }

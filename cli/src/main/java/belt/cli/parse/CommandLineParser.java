@@ -23,8 +23,7 @@ import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
 
 /// Reads the words behind a command's name with picocli's programmatic model: one command's options only, no annotations,
-/// no reflection, which is what keeps the start short (docs/adr/0050). A command line without options does not load
-/// picocli at all.
+/// no reflection (docs/adr/0050).
 public final class CommandLineParser {
     private final Spec spec;
     private final Map<String, String> env;
@@ -49,9 +48,6 @@ public final class CommandLineParser {
     /// @param behind everything behind the command's name
     /// @throws BeltException.InvalidInput for an unknown option, or one that lacks its value
     public Values parse(List<String> before, List<String> behind) {
-        if (before.isEmpty() && behind.stream().noneMatch(word -> word.startsWith("-"))) {
-            return new Values(Map.of(), behind, env);
-        }
         var given = new LinkedHashMap<Opt<?>, List<String>>();
         if (!before.isEmpty()) {
             read(globals(), before, Spec.Reach.ALL, given);
@@ -135,7 +131,7 @@ public final class CommandLineParser {
             Spec.Reach reach,
             Map<Opt<?>, List<String>> given) {
         List<String> plain = withoutAttachedFlags(names, words, reach, given);
-        CommandSpec model = model(needed(names, plain), names, reach);
+        CommandSpec model = model(names, reach);
         var commandLine =
                 new CommandLine(model).setExpandAtFiles(false).setOverwrittenOptionsAllowed(true);
         try {
@@ -164,26 +160,12 @@ public final class CommandLineParser {
         }
     }
 
-    /// Adding an option to picocli's model is slow. If all options in the words are exact names, no others can match.
-    private static Set<Opt<?>> needed(Map<String, Opt<?>> names, List<String> words) {
-        var used = new HashSet<Opt<?>>();
-        for (String word : words) {
-            Opt<?> option = names.get(word);
-            if (option != null) {
-                used.add(option);
-            } else if (word.startsWith("-")) {
-                return Set.copyOf(names.values());
-            }
-        }
-        return used;
-    }
-
-    private CommandSpec model(Set<Opt<?>> options, Map<String, Opt<?>> names, Spec.Reach reach) {
+    private CommandSpec model(Map<String, Opt<?>> names, Spec.Reach reach) {
         var model = CommandSpec.create().name("belt " + spec.name());
         model.parser()
                 .stopAtPositional(reach == Spec.Reach.FIRST_WORD)
                 .posixClusteredShortOptionsAllowed(true);
-        for (Opt<?> option : options) {
+        for (Opt<?> option : Set.copyOf(names.values())) {
             model.addOption(optionSpec(option, names));
         }
         model.addPositional(

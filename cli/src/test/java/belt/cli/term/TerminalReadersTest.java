@@ -17,7 +17,6 @@ class TerminalReadersTest {
     /// Classes that pass the standard input on to a program, here or on a machine.
     private static final List<String> PASS_ON =
             List.of(
-                    "belt.cli.TrainingManager", // build time only; its input is a pipe
                     "belt.operations.applications.compose.ComposeReader",
                     "belt.cli.command.resource.FileCreate", // `-c -`
                     "belt.cli.command.compat.dockermachine.DriverFlags",
@@ -34,7 +33,6 @@ class TerminalReadersTest {
     /// Classes that start programs which have the terminal to themselves.
     private static final List<String> LEND =
             List.of(
-                    "belt.cli.Training", // build time only; shares standard error
                     "belt.operations.workspace.credential.SecretCommand",
                     "belt.cli.command.play.AnsibleRun",
                     "belt.cli.command.swarm.DockerCli");

@@ -6,6 +6,7 @@ import belt.model.AdoptionRequest;
 import belt.model.ServiceSpec;
 import belt.spec.json.SpecCodec;
 import java.nio.charset.StandardCharsets;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
 
@@ -61,7 +62,7 @@ public final class AdoptionClient {
         api.upload(
                 "/belt/v1/adoptions/" + ApiRequests.word(project) + "/" + action,
                 out -> out.write(body.bytes()),
-                "",
+                Map.of(),
                 line -> last.set(api.object(line.getBytes(StandardCharsets.UTF_8))));
         JsonObject result = Objects.requireNonNull(last.get());
         if (!result.flag("Done")) {

@@ -14,6 +14,7 @@ import java.io.InputStream;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,14 +35,14 @@ final class ApiRequests {
     private final Wire wire;
     private final ChangePolicy policy;
 
-    /// Header lines that are sent with every change.
-    private final String changeHeaders;
+    /// Headers that are sent with every change.
+    private final Map<String, String> changeHeaders;
 
     ApiRequests(Wire wire, ChangePolicy policy) {
-        this(wire, policy, "");
+        this(wire, policy, Map.of());
     }
 
-    private ApiRequests(Wire wire, ChangePolicy policy, String changeHeaders) {
+    private ApiRequests(Wire wire, ChangePolicy policy, Map<String, String> changeHeaders) {
         this.changeHeaders = changeHeaders;
         this.wire = wire;
         this.policy = policy;
@@ -53,7 +54,7 @@ final class ApiRequests {
     }
 
     ApiRequests within(Deployment deployment) {
-        return new ApiRequests(wire, policy, Deployment.HEADER + ": " + deployment.text() + "\r\n");
+        return new ApiRequests(wire, policy, Map.of(Deployment.HEADER, deployment.text()));
     }
 
     Duration timeout() {
@@ -65,20 +66,21 @@ final class ApiRequests {
     }
 
     Wire.Reply send(String method, String path, byte[] body) {
-        return send(method, path, body, "");
+        return send(method, path, body, Map.of());
     }
 
-    /// @param headers additional header lines, each with its line ending
-    Wire.Reply send(String method, String path, byte[] body, String headers) {
+    Wire.Reply send(String method, String path, byte[] body, Map<String, String> headers) {
         if (!method.equals("GET")) {
             policy.requireAllowed(method, path, place());
-            return wire.ask(method, path, body, headers + changeHeaders);
+            var all = new HashMap<>(headers);
+            all.putAll(changeHeaders);
+            return wire.ask(method, path, body, all);
         }
         return wire.ask(method, path, body, headers);
     }
 
     Wire.Reply get(String path, Patience patience) {
-        return wire.ask("GET", path, NOTHING, "", patience);
+        return wire.ask("GET", path, NOTHING, Map.of(), patience);
     }
 
     byte[] get(String path) {
@@ -126,7 +128,7 @@ final class ApiRequests {
                         "POST",
                         "/belt/v1/sessions/query?seconds=" + timeout.toSeconds(),
                         queries.getBytes(StandardCharsets.UTF_8),
-                        "",
+                        Map.of(),
                         Patience.of(Duration.ofSeconds(5), timeout.plusSeconds(30)))
                 .body();
     }
@@ -180,7 +182,7 @@ final class ApiRequests {
         return wire.relay("/belt/v1/relay/" + word(node), host);
     }
 
-    void upload(String path, Upload body, String headers, Consumer<String> lines) {
+    void upload(String path, Upload body, Map<String, String> headers, Consumer<String> lines) {
         policy.requireAllowed("POST", path, place());
         wire.upload(path, body, headers, lines);
     }
@@ -235,8 +237,8 @@ final class ApiRequests {
                 e);
     }
 
-    static String registryAuth(Secret login) {
-        return login.reveal().isEmpty() ? "" : "X-Registry-Auth: " + login.reveal() + "\r\n";
+    static Map<String, String> registryAuth(Secret login) {
+        return login.reveal().isEmpty() ? Map.of() : Map.of("X-Registry-Auth", login.reveal());
     }
 
     static String word(String text) {

@@ -6,6 +6,7 @@ import belt.core.BeltException;
 import belt.core.Deadline;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Map;
 
 /// A second connection beside a stream whose end is not confirmed, because the node is too old or the Docker CLI reads it. If this
 /// connection still works after the stream has ended, no daemon or tunnel on the way has restarted.
@@ -36,7 +37,7 @@ public final class ConnectionWatch implements AutoCloseable {
 
     private synchronized void ping() throws IOException {
         connection
-                .exchange("GET", "/_ping", place, ApiRequests.NOTHING, patience)
+                .exchange("GET", "/_ping", place, ApiRequests.NOTHING, patience, Map.of())
                 .body()
                 .readAllBytes();
     }

@@ -1,88 +1,39 @@
 package belt.client;
 
-import belt.client.tls.CertificateDates;
-import belt.client.tls.JdkContext;
-import belt.client.tls.JdkSession;
-import belt.client.tls.OpenSslContext;
-import belt.client.tls.OpenSslSession;
-import belt.client.tls.PemBlocks;
-import belt.client.tls.TlsSession;
 import belt.core.BeltException;
 import belt.core.Secret;
+import belt.pki.Pem;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.net.Socket;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.security.KeyFactory;
+import java.security.KeyStore;
+import java.security.PrivateKey;
 import java.security.cert.CertificateExpiredException;
 import java.security.cert.CertificateFactory;
 import java.security.cert.CertificateNotYetValidException;
 import java.security.cert.X509Certificate;
+import java.security.spec.PKCS8EncodedKeySpec;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Optional;
+import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
-import org.jspecify.annotations.Nullable;
+import javax.net.ssl.TrustManagerFactory;
 
 /// The operator's certificate, its key, and the CA that must have issued a node's certificate: a folder in the form of
-/// `DOCKER_CERT_PATH` (`ca.pem`, `cert.pem`, `key.pem`). The files are read once. If OpenSSL accepts them, the JDK parses them only
-/// on demand. Thread-safe: the object's lock guards `jdk`.
+/// `DOCKER_CERT_PATH` (`ca.pem`, `cert.pem`, `key.pem`). The files are read once.
 public final class Credentials {
-    /// @param text one character for each byte
-    private record CertificateFile(Path path, String text) {
-        static CertificateFile read(Path path) throws IOException {
-            return new CertificateFile(path, Files.readString(path, StandardCharsets.ISO_8859_1));
-        }
+    private final X509Certificate certificate;
+    private final SSLContext context;
 
-        List<byte[]> blocks() {
-            return PemBlocks.list(text, "CERTIFICATE");
-        }
-
-        List<X509Certificate> parse() throws GeneralSecurityException {
-            var in = new ByteArrayInputStream(text.getBytes(StandardCharsets.ISO_8859_1));
-            List<X509Certificate> found =
-                    CertificateFactory.getInstance("X.509").generateCertificates(in).stream()
-                            .map(X509Certificate.class::cast)
-                            .toList();
-            if (found.isEmpty()) {
-                throw new IllegalArgumentException(path + " contains no certificate");
-            }
-            return found;
-        }
-    }
-
-    private final CertificateFile roots;
-    private final CertificateFile chain;
-    private final byte[] key;
-    private final Optional<OpenSslContext> openSsl;
-    private final CertificateDates dates;
-    private @Nullable JdkContext jdk;
-
-    private Credentials(
-            CertificateFile roots,
-            CertificateFile chain,
-            byte[] key,
-            Optional<OpenSslContext> openSsl,
-            @Nullable JdkContext jdk) {
-        this.roots = roots;
-        this.chain = chain;
-        this.key = key;
-        this.openSsl = openSsl;
-        this.jdk = jdk;
-        // Without OpenSSL, this makes the JDK report damaged files immediately.
-        this.dates =
-                openSsl.flatMap(_ -> CertificateDates.find(chain.text()))
-                        .orElseGet(this::parseDates);
-    }
-
-    private CertificateDates parseDates() {
-        return new CertificateDates(
-                certificate().getNotBefore().toInstant(), certificate().getNotAfter().toInstant());
+    private Credentials(X509Certificate certificate, SSLContext context) {
+        this.certificate = certificate;
+        this.context = context;
     }
 
     /// @throws BeltException.MissingCredentials if a file is missing or damaged
@@ -115,15 +66,13 @@ public final class Credentials {
 
     private static Credentials load(Path ca, Path cert, KeySource privateKey) {
         try {
-            var chain = CertificateFile.read(cert);
-            byte[] key = privateKey.read();
-            var roots = CertificateFile.read(ca);
-            return new Credentials(
-                    roots,
-                    chain,
-                    key,
-                    OpenSslContext.of(roots.blocks(), chain.blocks(), key),
-                    null);
+            List<X509Certificate> chain = certificates(cert);
+            var keys = new OneKey(chain, privateKey(privateKey.read()));
+            var trust = TrustManagerFactory.getInstance("PKIX");
+            trust.init(trusted(certificates(ca)));
+            var context = SSLContext.getInstance("TLSv1.3");
+            context.init(new KeyManager[] {keys}, trust.getTrustManagers(), null);
+            return new Credentials(chain.getFirst(), context);
         } catch (NoSuchFileException e) {
             throw new BeltException.MissingCredentials(
                     ClientProblem.NO_CERTIFICATE,
@@ -134,7 +83,7 @@ public final class Credentials {
                     ClientProblem.CERTIFICATE_UNREADABLE,
                     "client certificate " + e.getFile() + " belongs to another user",
                     e);
-        } catch (IOException | IllegalArgumentException e) {
+        } catch (IOException | GeneralSecurityException | BeltException.InvalidInput e) {
             throw damaged(cert, e);
         }
     }
@@ -149,29 +98,41 @@ public final class Credentials {
                 cause);
     }
 
-    private synchronized JdkContext jdk() {
-        if (jdk == null) {
-            try {
-                jdk = JdkContext.of(roots.parse(), chain.parse(), key);
-            } catch (IOException | GeneralSecurityException | IllegalArgumentException e) {
-                throw damaged(chain.path(), e);
-            }
+    private static List<X509Certificate> certificates(Path file)
+            throws IOException, GeneralSecurityException {
+        List<X509Certificate> found =
+                CertificateFactory.getInstance("X.509")
+                        .generateCertificates(new ByteArrayInputStream(Files.readAllBytes(file)))
+                        .stream()
+                        .map(X509Certificate.class::cast)
+                        .toList();
+        if (found.isEmpty()) {
+            throw new IOException(file + " contains no certificate");
         }
-        return jdk;
+        return found;
     }
 
-    /// The operator's own certificate. The first call is slow, so prefer {@link #dates} and {@link #certificateText}.
+    private static PrivateKey privateKey(byte[] der) throws GeneralSecurityException {
+        try {
+            return KeyFactory.getInstance("EC").generatePrivate(new PKCS8EncodedKeySpec(der));
+        } catch (GeneralSecurityException _) {
+            return KeyFactory.getInstance("RSA").generatePrivate(new PKCS8EncodedKeySpec(der));
+        }
+    }
+
+    private static KeyStore trusted(List<X509Certificate> roots)
+            throws IOException, GeneralSecurityException {
+        var store = KeyStore.getInstance(KeyStore.getDefaultType());
+        store.load(null, null);
+        for (int i = 0; i < roots.size(); i++) {
+            store.setCertificateEntry("ca" + i, roots.get(i));
+        }
+        return store;
+    }
+
+    /// The operator's own certificate.
     public X509Certificate certificate() {
-        return jdk().certificate();
-    }
-
-    /// The content of the certificate's file.
-    public String certificateText() {
-        return chain.text();
-    }
-
-    public CertificateDates dates() {
-        return dates;
+        return certificate;
     }
 
     /// Whether the certificate has expired, so that no node accepts it.
@@ -188,31 +149,18 @@ public final class Credentials {
 
     /// For connections to the cluster's nodes, as a client.
     public SSLContext context() {
-        return jdk().context();
-    }
-
-    /// @param host the address that the node's certificate must contain
-    TlsSession newSession(Socket socket, String host) throws IOException {
-        return openSsl.isPresent()
-                ? OpenSslSession.over(socket, openSsl.get(), host)
-                : JdkSession.over(socket, context(), host);
-    }
-
-    /// The same credentials for sessions through the JDK.
-    Credentials withoutOpenSsl() {
-        return new Credentials(roots, chain, key, Optional.empty(), jdk());
+        return context;
     }
 
     /// @return the key in PKCS#8
-    private static byte[] key(String pem, String origin) {
-        return PemBlocks.list(pem, "PRIVATE KEY").stream()
+    private static byte[] key(String pem, String origin) throws IOException {
+        return Pem.blocks(pem, "PRIVATE KEY").stream()
                 .findFirst()
                 .or(() ->
-                        PemBlocks.list(pem, "RSA PRIVATE KEY").stream()
+                        Pem.blocks(pem, "RSA PRIVATE KEY").stream()
                                 .findFirst()
                                 .map(Credentials::inPkcs8))
-                .orElseThrow(() ->
-                        new IllegalArgumentException(origin + " contains no key in PKCS#8 format"));
+                .orElseThrow(() -> new IOException(origin + " contains no key in PKCS#8 format"));
     }
 
     /// Puts the head around an RSA key that PKCS#8 has and Docker Machine's files lack.

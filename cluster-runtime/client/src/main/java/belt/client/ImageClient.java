@@ -90,10 +90,10 @@ public final class ImageClient {
                 lastLine(
                         "builder/build",
                         request.apply(missingFiles(List.copyOf(digests))),
-                        "",
+                        Map.of(),
                         output);
         return end.text("Code").equals(BuildStream.CACHE_MISS)
-                ? imageWork("builder/build", request.apply(digests), "", output)
+                ? imageWork("builder/build", request.apply(digests), Map.of(), output)
                 : digest(end);
     }
 
@@ -125,12 +125,12 @@ public final class ImageClient {
     /// @throws BeltException.OperationFailed with the engine's message if the build fails
     public String buildArchive(
             Map<String, String> options, Upload context, Consumer<String> output) {
-        return imageWork("build" + query(options), context, "", output);
+        return imageWork("build" + query(options), context, Map.of(), output);
     }
 
     /// Has this node keep the image of an archive of `docker save`. As {@link #build} otherwise.
     public String load(Upload archive, Consumer<String> output) {
-        return imageWork("load", archive, "", output);
+        return imageWork("load", archive, Map.of(), output);
     }
 
     /// Opens an image of this node's engine as an archive of `docker save`.
@@ -205,7 +205,7 @@ public final class ImageClient {
         imageWork(
                 "tag?image=" + word(image.name() + "@" + image.digest()),
                 Upload.NOTHING,
-                "",
+                Map.of(),
                 output);
     }
 
@@ -223,12 +223,13 @@ public final class ImageClient {
         api.requireSupport(() -> api.delete("/belt/v1/images/tag?image=" + word(name)));
     }
 
-    private String imageWork(String request, Upload body, String headers, Consumer<String> output) {
+    private String imageWork(
+            String request, Upload body, Map<String, String> headers, Consumer<String> output) {
         return digest(lastLine(request, body, headers, output));
     }
 
     private JsonObject lastLine(
-            String request, Upload body, String headers, Consumer<String> output) {
+            String request, Upload body, Map<String, String> headers, Consumer<String> output) {
         var last = new AtomicReference<>(JsonObject.empty());
         api.upload(
                 "/belt/v1/images/" + request,

@@ -168,7 +168,7 @@ public final class ServiceClient {
     ///
     /// @return empty if the leader is too old, or the service is gone
     public Optional<LoginMatch> compareLogin(ServiceSummary service, Secret login) {
-        String header = registryAuth(Secret.of(LoginMatch.fingerprint(login)));
+        var header = registryAuth(Secret.of(LoginMatch.fingerprint(login)));
         try {
             String match =
                     api.object(

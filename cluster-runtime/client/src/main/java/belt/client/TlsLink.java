@@ -2,8 +2,6 @@ package belt.client;
 
 import belt.client.link.Link;
 import belt.client.link.Patience;
-import belt.client.tls.OpenSslSession;
-import belt.client.tls.TlsSession;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -12,34 +10,28 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.time.Duration;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLSocket;
 import jdk.net.ExtendedSocketOptions;
 
-/// A TLS 1.3 connection with the operator's certificate.
+/// A TLS 1.3 connection with the operator's certificate. One thread may read while another writes. A read or handshake that has
+/// timed out can be continued.
 ///
-/// @param plain carries `session`
-record TlsLink(Socket plain, TlsSession session) implements Link {
-    /// Connects and verifies both certificates. If OpenSSL rejects the node, the JDK decides on a second connection, so that the
-    /// result and the error message do not depend on the installed library.
+/// @param plain carries `tls`, directly or inside another session
+record TlsLink(
+        Socket plain, SSLContext context, SSLSocket tls, InputStream input, OutputStream output)
+        implements Link {
+    /// Connects and verifies both certificates.
     ///
     /// @throws SocketTimeoutException if the node is given up
     static TlsLink open(Credentials credentials, InetSocketAddress address, Patience patience)
-            throws IOException {
-        try {
-            return connect(credentials, address, patience);
-        } catch (OpenSslSession.Rejected _) {
-            return connect(credentials.withoutOpenSsl(), address, patience);
-        }
-    }
-
-    private static TlsLink connect(
-            Credentials credentials, InetSocketAddress address, Patience patience)
             throws IOException {
         int millis = Math.toIntExact(patience.connect().toMillis());
         var plain = new Socket();
         try {
             plain.setTcpNoDelay(true);
             plain.connect(address, millis);
-            return new TlsLink(plain, credentials.newSession(plain, address.getHostString()))
+            return over(plain, plain, credentials.context(), address.getHostString())
                     .handshake(patience);
         } catch (IOException | RuntimeException e) {
             boolean connected = plain.isConnected();
@@ -51,11 +43,27 @@ record TlsLink(Socket plain, TlsSession session) implements Link {
         }
     }
 
+    /// A session before its handshake.
+    ///
+    /// @param host the address that the server's certificate must contain
+    static TlsLink over(Socket plain, Socket transport, SSLContext context, String host)
+            throws IOException {
+        var tls =
+                (SSLSocket)
+                        context.getSocketFactory()
+                                .createSocket(transport, host, transport.getPort(), true);
+        var parameters = tls.getSSLParameters();
+        parameters.setProtocols(new String[] {"TLSv1.3"});
+        parameters.setEndpointIdentificationAlgorithm("HTTPS");
+        tls.setSSLParameters(parameters);
+        return new TlsLink(plain, context, tls, tls.getInputStream(), tls.getOutputStream());
+    }
+
     /// Starts a second TLS session inside this one, with the node to which it is relayed.
     ///
     /// @param host the address that the node's certificate must contain
     TlsLink nest(String host, Patience patience) throws IOException {
-        return new TlsLink(plain, session.nest(host)).handshake(patience);
+        return over(plain, tls, context, host).handshake(patience);
     }
 
     private TlsLink handshake(Patience patience) throws IOException {
@@ -63,20 +71,10 @@ record TlsLink(Socket plain, TlsSession session) implements Link {
         patience.await(
                 this,
                 () -> {
-                    session.handshake();
+                    tls.startHandshake();
                     return 0;
                 });
         return this;
-    }
-
-    @Override
-    public InputStream input() {
-        return session.input();
-    }
-
-    @Override
-    public OutputStream output() {
-        return session.output();
     }
 
     @Override
@@ -99,10 +97,11 @@ record TlsLink(Socket plain, TlsSession session) implements Link {
         }
     }
 
+    /// Omits `close_notify`, for which the TLS socket would wait behind a blocked writer.
     @Override
     public void close() {
-        try (plain) {
-            session.close();
+        try {
+            plain.close();
         } catch (IOException _) {
             // the connection is not needed any more
         }
@@ -110,7 +109,7 @@ record TlsLink(Socket plain, TlsSession session) implements Link {
 
     @Override
     public void shutdownOutput() throws IOException {
-        session.shutdownOutput();
+        tls.shutdownOutput();
     }
 
     @Override

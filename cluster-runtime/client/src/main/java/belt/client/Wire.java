@@ -6,7 +6,6 @@ import belt.client.link.Patience;
 import belt.client.link.Route;
 import belt.client.link.TcpTunnel;
 import belt.client.link.Upload;
-import belt.client.tls.OpenSslSession;
 import belt.core.BeltException;
 import belt.core.Deadline;
 import belt.core.OutputEnd;
@@ -28,6 +27,8 @@ import java.security.cert.PKIXReason;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -49,8 +50,6 @@ final class Wire implements AutoCloseable {
         }
 
         /// A header's value; empty if it is missing.
-        ///
-        /// @param name in lower case
         String header(String name) {
             return answer.header(name);
         }
@@ -82,12 +81,7 @@ final class Wire implements AutoCloseable {
             Patience usual,
             String command) {
         this.route = route;
-        this.command =
-                command.isEmpty()
-                        ? ""
-                        : "X-Belt-Command: "
-                                + URLEncoder.encode(command, StandardCharsets.UTF_8)
-                                + "\r\n";
+        this.command = URLEncoder.encode(command, StandardCharsets.UTF_8);
         this.credentials = credentials;
         this.address = new InetSocketAddress(host, port);
         this.usual = usual;
@@ -134,19 +128,20 @@ final class Wire implements AutoCloseable {
 
     /// Sends a request, and returns the response unless it is an error.
     Reply ask(String method, String path, byte[] body) {
-        return ask(method, path, body, "");
+        return ask(method, path, body, Map.of());
     }
 
-    /// @param more header lines, each with its line end
-    Reply ask(String method, String path, byte[] body, String more) {
+    Reply ask(String method, String path, byte[] body, Map<String, String> more) {
         return ask(method, path, body, more, usual);
     }
 
-    Reply ask(String method, String path, byte[] body, String more, Patience patience) {
+    Reply ask(
+            String method, String path, byte[] body, Map<String, String> more, Patience patience) {
         return atAManager(node -> node.askHere(method, path, body, more, patience));
     }
 
-    private Reply askHere(String method, String path, byte[] body, String more, Patience patience) {
+    private Reply askHere(
+            String method, String path, byte[] body, Map<String, String> more, Patience patience) {
         boolean question = method.equals("GET");
         Connection connection = question ? takeIdle() : takeAlive();
         if (connection != null) {
@@ -175,10 +170,15 @@ final class Wire implements AutoCloseable {
             String method,
             String path,
             byte[] body,
-            String more,
+            Map<String, String> more,
             Patience patience)
             throws IOException {
-        String headers = more + (method.equals("GET") ? "Accept-Encoding: deflate\r\n" : command);
+        var headers = new HashMap<>(more);
+        if (method.equals("GET")) {
+            headers.put("Accept-Encoding", "deflate");
+        } else if (!command.isEmpty()) {
+            headers.put("X-Belt-Command", command);
+        }
         Connection.Answer answer =
                 connection.exchange(method, path, place(), body, patience, headers);
         byte[] bytes = answer.readBody();
@@ -212,7 +212,7 @@ final class Wire implements AutoCloseable {
             Connection connection = reused == null ? connect(usual) : reused;
             try {
                 Connection.Answer answer =
-                        connection.exchange("GET", path, place(), new byte[0], usual);
+                        connection.exchange("GET", path, place(), new byte[0], usual, Map.of());
                 if (answer.status() < 300) {
                     return new Started(this, connection, answer);
                 }
@@ -265,13 +265,13 @@ final class Wire implements AutoCloseable {
             throws IOException {
         try {
             Connection.Answer answer =
-                    connection.exchange(method, path, place(), new byte[0], usual);
+                    connection.exchange(method, path, place(), new byte[0], usual, Map.of());
             if (answer.status() >= 300) {
                 throw ApiFailure.of(answer.status(), answer.body().readAllBytes(), place());
             }
             connection.waitForEver();
             return new Connection.Answer(
-                    answer.status(), answer.headers(), new OwningStream(answer, connection));
+                    answer.head(), new OwningStream(answer, connection), answer.framed(), false);
         } catch (IOException | RuntimeException e) {
             connection.close();
             throw e;
@@ -291,10 +291,7 @@ final class Wire implements AutoCloseable {
 
     /// Sends a request that turns its connection into a byte stream.
     TcpTunnel upgrade(String path, byte[] body) {
-        return upgrade(connect(usual), path, body);
-    }
-
-    private TcpTunnel upgrade(Connection connection, String path, byte[] body) {
+        Connection connection = connect(usual);
         try {
             Connection.Answer answer =
                     connection.exchange(
@@ -303,9 +300,13 @@ final class Wire implements AutoCloseable {
                             place(),
                             body,
                             usual,
-                            "Connection: Upgrade\r\nUpgrade: tcp\r\n"
-                                    + OutputEnd.HEADER
-                                    + ": 1\r\n");
+                            Map.of(
+                                    "Connection",
+                                    "Upgrade",
+                                    "Upgrade",
+                                    "tcp",
+                                    OutputEnd.HEADER,
+                                    "1"));
             if (answer.status() == 101) {
                 return connection.upgraded(answer);
             }
@@ -320,15 +321,7 @@ final class Wire implements AutoCloseable {
 
     /// Opens a TLS session with another node inside an upgraded connection.
     Link relay(String path, String host) throws IOException {
-        try {
-            return relay(credentials, path, host);
-        } catch (OpenSslSession.Rejected _) {
-            return relay(credentials.withoutOpenSsl(), path, host);
-        }
-    }
-
-    private Link relay(Credentials own, String path, String host) throws IOException {
-        TcpTunnel tunnel = upgrade(connect(own, usual), path, new byte[0]);
+        TcpTunnel tunnel = upgrade(path, new byte[0]);
         try {
             if (tunnel.link() instanceof TlsLink outer) {
                 return outer.nest(host, usual);
@@ -341,9 +334,7 @@ final class Wire implements AutoCloseable {
     }
 
     /// Sends a long body to a route that answers with its head at once, and passes on each line of the response.
-    ///
-    /// @param more header lines, each with its line end
-    void upload(String path, Upload body, String more, Consumer<String> lines) {
+    void upload(String path, Upload body, Map<String, String> more, Consumer<String> lines) {
         // A server closes a connection if it did not read the whole body, so only requests without
         // one share connections.
         boolean empty = body.equals(Upload.NOTHING);
@@ -385,13 +376,9 @@ final class Wire implements AutoCloseable {
     }
 
     private Connection connect(Patience patience) {
-        return connect(credentials, patience);
-    }
-
-    private Connection connect(Credentials own, Patience patience) {
         try {
             return new Connection(
-                    route.open(() -> TlsLink.open(own, route.locate(address), patience)));
+                    route.open(() -> TlsLink.open(credentials, route.locate(address), patience)));
         } catch (IOException e) {
             throw cannotConnect(e);
         }
@@ -461,7 +448,8 @@ final class Wire implements AutoCloseable {
     private BeltException notLetIn(IOException e) {
         String why =
                 credentials.hasExpired()
-                        ? "the operator's certificate expired on " + credentials.dates().notAfter()
+                        ? "the operator's certificate expired on "
+                                + credentials.certificate().getNotAfter().toInstant()
                         : String.valueOf(e.getMessage());
         return new BeltException.MissingCredentials(
                 ClientProblem.NOT_LET_IN, place() + " denied access: " + why, e);

@@ -35,6 +35,7 @@ class BrokenAnswerTest {
             strings = {
                 "",
                 "HTTP/1.1 200 OK\r\nContent-Le",
+                "HTTP/1.1 200 OK\r\nContent-Length: 0",
                 "HTTP/1.1 200 OK\r\nContent-Length: 50\r\n\r\n[]",
                 "HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n2\r\n[]",
                 "HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n2\r\n[]\r\n"

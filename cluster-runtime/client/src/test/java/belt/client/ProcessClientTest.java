@@ -14,7 +14,6 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// The output of a process counts only if its end is certain. In every test, the process itself succeeds.
@@ -30,13 +29,10 @@ class ProcessClientTest {
     private Answer ping = Answer.of(200, "OK");
     private Answer exit = Answer.of(200, "{\"StatusCode\": 0}");
     private boolean running;
-    private boolean openSsl = true;
 
     @ParameterizedTest
-    @CsvSource({"exec,true", "exec,false", "run,true", "run,false"})
-    void onlyTheNodesConfirmationEndsTheOutput(String command, boolean withOpenSsl)
-            throws Exception {
-        openSsl = withOpenSsl;
+    @ValueSource(strings = {"exec", "run"})
+    void onlyTheNodesConfirmationEndsTheOutput(String command) throws Exception {
         assertThat(run(command, COMPLETE)).isZero();
         assertThat(out).hasToString("row\n");
         assertLost(command, CUT);
@@ -66,15 +62,9 @@ class ProcessClientTest {
     }
 
     private int run(String command, String stream) throws Exception {
-        TestNode listening = TestNode.listen(folder);
-        var address =
-                openSsl
-                        ? listening
-                        : new TestNode(
-                                listening.server(), listening.credentials().withoutOpenSsl());
         var printer = new PrintStream(out, true, StandardCharsets.UTF_8);
         var streams = new ProcessStreams(InputStream.nullInputStream(), printer, printer);
-        try (ScriptedNode node = ScriptedNode.start(address, request -> answer(request, stream));
+        try (ScriptedNode node = ScriptedNode.start(folder, request -> answer(request, stream));
                 ClusterClient client = node.client()) {
             return command.equals("run")
                     ? client.processes().start("c", false, streams)

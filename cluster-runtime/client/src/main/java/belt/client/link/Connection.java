@@ -1,35 +1,55 @@
 package belt.client.link;
 
 import belt.core.OutputEnd;
-import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
 import java.io.FilterInputStream;
-import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.SocketTimeoutException;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.LinkedHashMap;
-import java.util.Locale;
 import java.util.Map;
 import java.util.zip.InflaterInputStream;
+import org.apache.hc.core5.http.ClassicHttpRequest;
+import org.apache.hc.core5.http.ContentLengthStrategy;
+import org.apache.hc.core5.http.Header;
+import org.apache.hc.core5.http.HttpException;
+import org.apache.hc.core5.http.HttpResponse;
+import org.apache.hc.core5.http.config.Http1Config;
+import org.apache.hc.core5.http.impl.DefaultConnectionReuseStrategy;
+import org.apache.hc.core5.http.impl.DefaultContentLengthStrategy;
+import org.apache.hc.core5.http.impl.io.ChunkedInputStream;
+import org.apache.hc.core5.http.impl.io.ChunkedOutputStream;
+import org.apache.hc.core5.http.impl.io.ContentLengthInputStream;
+import org.apache.hc.core5.http.impl.io.DefaultHttpRequestWriter;
+import org.apache.hc.core5.http.impl.io.DefaultHttpResponseParser;
+import org.apache.hc.core5.http.impl.io.IdentityInputStream;
+import org.apache.hc.core5.http.impl.io.SessionInputBufferImpl;
+import org.apache.hc.core5.http.impl.io.SessionOutputBufferImpl;
+import org.apache.hc.core5.http.message.BasicClassicHttpRequest;
+import org.apache.hc.core5.http.message.MessageSupport;
+import org.apache.hc.core5.http.protocol.HttpCoreContext;
 import org.jspecify.annotations.Nullable;
 
-/// One connection with the part of HTTP/1.1 that the Docker API uses: bodies with a length, chunked ones, and ones
-/// that end with the connection. Used by one request at a time.
+/// HTTP/1.1 on a {@link Link}, through HttpCore's parser and streams. Its connection class is not used, because that needs a
+/// `Socket` and cannot hand over an upgraded connection. Used by one request at a time.
 public final class Connection implements AutoCloseable {
     /// A response.
     ///
-    /// @param headers names in lower case
     /// @param body must be read to its end before the connection is used again
-    public record Answer(int status, Map<String, String> headers, InputStream body) {
+    /// @param framed whether the end of the body can be distinguished from a lost connection
+    /// @param reusable whether another request may follow
+    public record Answer(HttpResponse head, InputStream body, boolean framed, boolean reusable) {
+        public int status() {
+            return head.getCode();
+        }
+
+        /// Empty if the header is missing.
         public String header(String name) {
-            return headers.getOrDefault(name, "");
+            Header header = head.getLastHeader(name);
+            return header == null ? "" : header.getValue();
         }
 
         /// Reads the whole body, and decompresses it if necessary.
@@ -42,156 +62,186 @@ public final class Connection implements AutoCloseable {
                 return plain.readAllBytes();
             }
         }
-
-        public boolean reusable() {
-            return framed() && !header("connection").equalsIgnoreCase("close");
-        }
-
-        /// Whether the end of the body can be distinguished from a lost connection.
-        public boolean framed() {
-            return headers.containsKey("content-length") || chunked();
-        }
-
-        boolean chunked() {
-            return header("transfer-encoding").toLowerCase(Locale.ROOT).contains("chunked");
-        }
     }
 
-    private static final int MAX_LINE = 64 << 10;
+    private static final int BUFFER_BYTES = 16 << 10;
     private static final int UPLOAD_BYTES = 64 << 10;
+    private static final int MAX_LINE = 64 << 10;
 
     private final Link link;
-    private final InputStream in;
+    private final SessionInputBufferImpl received =
+            new SessionInputBufferImpl(BUFFER_BYTES, MAX_LINE);
+    private final SessionOutputBufferImpl unsent = new SessionOutputBufferImpl(BUFFER_BYTES);
+
+    /// The link's input inside a message, where its end is an error. HttpCore would accept a truncated head.
+    private final InputStream midMessage;
+
+    /// The link's input where its end ends the body.
+    private final InputStream openEnded;
 
     /// Of the present request; null between two.
     private @Nullable Patience patience;
 
     public Connection(Link link) {
         this.link = link;
-        this.in = new BufferedInputStream(new PatientInput(link.input()), 16384);
+        this.midMessage = new PatientInput(link.input(), false);
+        this.openEnded = new PatientInput(link.input(), true);
     }
 
     /// Continues reads that time out. The buffer above it reads only blocks.
     private final class PatientInput extends FilterInputStream {
-        PatientInput(InputStream raw) {
+        private final boolean mayEnd;
+
+        PatientInput(InputStream raw, boolean mayEnd) {
             super(raw);
+            this.mayEnd = mayEnd;
         }
 
         @Override
         public int read(byte[] bytes, int offset, int length) throws IOException {
             Patience.Read read = () -> super.read(bytes, offset, length);
-            return patience == null ? read.run() : patience.await(link, read);
+            int count = patience == null ? read.run() : patience.await(link, read);
+            if (count < 0 && !mayEnd) {
+                throw new EOFException("the connection was closed");
+            }
+            return count;
         }
+    }
+
+    /// HttpCore's streams wait for data in an empty read, and read to their end when they are closed. This one does neither.
+    private static final class Body extends FilterInputStream {
+        Body(InputStream content) {
+            super(content);
+        }
+
+        @Override
+        public int read(byte[] bytes, int offset, int length) throws IOException {
+            return length == 0 ? 0 : super.read(bytes, offset, length);
+        }
+
+        @Override
+        public void close() {}
     }
 
     /// Sends a request and reads the response's head.
-    public Answer exchange(String method, String path, String host, byte[] body, Patience waits)
-            throws IOException {
-        return exchange(method, path, host, body, waits, "");
-    }
-
-    /// Like the above, with additional header lines, each with its line end.
     public Answer exchange(
-            String method, String path, String host, byte[] body, Patience waits, String more)
+            String method,
+            String path,
+            String host,
+            byte[] body,
+            Patience waits,
+            Map<String, String> headers)
             throws IOException {
-        var head = new StringBuilder(200);
-        head.append(method).append(' ').append(path).append(" HTTP/1.1\r\nHost: ").append(host);
-        head.append("\r\nUser-Agent: belt/2\r\nAccept: */*\r\n");
+        ClassicHttpRequest request = request(method, path, host, headers);
+        request.addHeader("Accept", "*/*");
         if (body.length > 0) {
-            head.append("Content-Type: application/json\r\n");
+            request.addHeader("Content-Type", "application/json");
         }
         if (body.length > 0 || method.equals("POST")) {
-            head.append("Content-Length: ").append(body.length).append("\r\n");
+            request.addHeader("Content-Length", body.length);
         }
-        head.append(more).append("\r\n");
-        var message = new ByteArrayOutputStream();
-        message.write(head.toString().getBytes(StandardCharsets.US_ASCII));
-        message.write(body);
-        patience = waits;
-        link.limitReads(waits.connect());
-        link.output().write(message.toByteArray());
-        link.output().flush();
-        return answer(method);
+        send(request, body, waits);
+        return answer(request);
     }
 
     /// Sends a `POST` with a body of any length, and reads the response's head.
-    ///
-    /// @param more header lines, each with its line end
-    public Answer upload(String path, String host, Upload body, Patience waits, String more)
+    public Answer upload(
+            String path, String host, Upload body, Patience waits, Map<String, String> headers)
             throws IOException {
-        OutputStream out = beginUpload("POST " + path, host, waits, more);
+        ClassicHttpRequest request = chunked(request("POST", path, host, headers));
+        send(request, new byte[0], waits);
         // the head comes at once, so a refusal costs no upload
-        Answer answer = answer("POST");
+        Answer answer = answer(request);
         if (answer.status() < 300) {
-            writeChunks(out, body);
+            sendChunks(body);
         }
         return answer;
     }
 
     /// Sends a `PUT` with a body of any length to a route that responds after it has read the body.
     public Answer put(String path, String host, Upload body, Patience waits) throws IOException {
+        ClassicHttpRequest request = chunked(request("PUT", path, host, Map.of()));
         try {
-            writeChunks(beginUpload("PUT " + path, host, waits, ""), body);
+            send(request, new byte[0], waits);
+            sendChunks(body);
         } catch (IOException e) {
             // A server that rejects the request closes the connection, but may have sent its
             // reason.
-            Answer early = answer("PUT");
+            Answer early = answer(request);
             if (early.status() < 300) {
                 throw e;
             }
             return early;
         }
-        return answer("PUT");
+        return answer(request);
     }
 
-    private OutputStream beginUpload(String request, String host, Patience waits, String more)
-            throws IOException {
+    private static ClassicHttpRequest request(
+            String method, String path, String host, Map<String, String> headers) {
+        var request = new BasicClassicHttpRequest(method, null, null, path);
+        request.addHeader("Host", host);
+        request.addHeader("User-Agent", "belt/2");
+        headers.forEach(request::addHeader);
+        return request;
+    }
+
+    private static ClassicHttpRequest chunked(ClassicHttpRequest request) {
+        request.addHeader("Content-Type", "application/x-tar");
+        request.addHeader("Transfer-Encoding", "chunked");
+        return request;
+    }
+
+    private void send(ClassicHttpRequest request, byte[] body, Patience waits) throws IOException {
         patience = waits;
         link.limitReads(waits.connect());
+        OutputStream out = link.output();
+        try {
+            new DefaultHttpRequestWriter().write(request, unsent, out);
+        } catch (HttpException e) {
+            throw new IOException("invalid HTTP request: " + e.getMessage(), e);
+        }
+        unsent.write(body, out);
+        unsent.flush(out);
+    }
+
+    /// The last chunk is sent only after a complete body.
+    private void sendChunks(Upload body) throws IOException {
         var out = new BufferedOutputStream(link.output(), UPLOAD_BYTES);
-        out.write(
-                ascii(
-                        request
-                                + " HTTP/1.1\r\nHost: "
-                                + host
-                                + "\r\nUser-Agent: belt/2\r\nContent-Type: application/x-tar\r\nTransfer-Encoding: chunked\r\n"
-                                + more
-                                + "\r\n"));
-        out.flush();
-        return out;
-    }
-
-    private static void writeChunks(OutputStream out, Upload body) throws IOException {
-        var chunks = new BufferedOutputStream(new ChunkWriter(out), UPLOAD_BYTES);
+        var chunks = new ChunkedOutputStream(unsent, out, UPLOAD_BYTES);
         body.writeTo(chunks);
-        chunks.flush();
-        out.write(ascii("0\r\n\r\n"));
-        out.flush();
+        chunks.close();
     }
 
-    private static byte[] ascii(String text) {
-        return text.getBytes(StandardCharsets.US_ASCII);
+    private Answer answer(ClassicHttpRequest request) throws IOException {
+        try {
+            var parser = new DefaultHttpResponseParser(Http1Config.DEFAULT);
+            HttpResponse head;
+            do {
+                head = parser.parse(received, midMessage);
+            } while (head.getCode() == 100);
+            long length =
+                    MessageSupport.canResponseHaveBody(request.getMethod(), head)
+                            ? DefaultContentLengthStrategy.INSTANCE.determineLength(head)
+                            : 0;
+            return new Answer(
+                    head,
+                    body(length),
+                    length != ContentLengthStrategy.UNDEFINED,
+                    DefaultConnectionReuseStrategy.INSTANCE.keepAlive(
+                            request, head, HttpCoreContext.create()));
+        } catch (HttpException e) {
+            throw new IOException("invalid HTTP response: " + e.getMessage(), e);
+        }
     }
 
-    /// Makes a chunk of each write.
-    private static final class ChunkWriter extends FilterOutputStream {
-        ChunkWriter(OutputStream out) {
-            super(out);
+    private InputStream body(long length) {
+        if (length == ContentLengthStrategy.CHUNKED) {
+            return new Body(new ChunkedInputStream(received, midMessage));
         }
-
-        @Override
-        public void write(int oneByte) throws IOException {
-            write(new byte[] {(byte) oneByte}, 0, 1);
-        }
-
-        @Override
-        public void write(byte[] bytes, int offset, int length) throws IOException {
-            if (length > 0) {
-                out.write(ascii(Integer.toHexString(length) + "\r\n"));
-                out.write(bytes, offset, length);
-                out.write(ascii("\r\n"));
-            }
-        }
+        return new Body(
+                length == ContentLengthStrategy.UNDEFINED
+                        ? new IdentityInputStream(received, openEnded)
+                        : new ContentLengthInputStream(received, midMessage, length));
     }
 
     /// Whether the server has closed the connection since the last response. No other data is expected then.
@@ -199,7 +249,7 @@ public final class Connection implements AutoCloseable {
         patience = null;
         try {
             link.limitReads(Duration.ofMillis(1));
-            in.read();
+            received.read(openEnded);
             return true;
         } catch (SocketTimeoutException _) {
             return false;
@@ -218,60 +268,10 @@ public final class Connection implements AutoCloseable {
     public TcpTunnel upgraded(Answer answer) throws IOException {
         patience = null;
         waitForEver();
-        return new TcpTunnel(in, link, !answer.header(OutputEnd.HEADER).isEmpty());
-    }
-
-    private Answer answer(String method) throws IOException {
-        String[] words = line(in).split(" ", 3);
-        if (words.length < 2 || !words[0].startsWith("HTTP/1.")) {
-            throw new IOException("invalid HTTP response");
-        }
-        int status = number(words[1], 10);
-        var headers = new LinkedHashMap<String, String>();
-        for (String line = line(in); !line.isEmpty(); line = line(in)) {
-            int colon = line.indexOf(':');
-            if (colon > 0) {
-                headers.put(
-                        line.substring(0, colon).strip().toLowerCase(Locale.ROOT),
-                        line.substring(colon + 1).strip());
-            }
-        }
-        if (status == 100) {
-            return answer(method);
-        }
-        if (method.equals("HEAD") || status == 204 || status == 304) {
-            headers.put("content-length", "0");
-            return new Answer(status, headers, InputStream.nullInputStream());
-        }
-        var plain = new Answer(status, headers, in);
-        if (plain.chunked()) {
-            return new Answer(status, headers, new Chunks(in));
-        }
-        String length = plain.header("content-length");
-        return length.isEmpty()
-                ? plain
-                : new Answer(status, headers, new Limited(in, number(length, 10)));
-    }
-
-    static int number(String text, int radix) throws IOException {
-        try {
-            return Integer.parseInt(text, radix);
-        } catch (NumberFormatException e) {
-            throw new IOException("invalid HTTP response: '" + text + "' is not a number", e);
-        }
-    }
-
-    static String line(InputStream in) throws IOException {
-        var line = new ByteArrayOutputStream(80);
-        for (int c = in.read(); c != '\n'; c = in.read()) {
-            if (c < 0 || line.size() > MAX_LINE) {
-                throw new EOFException("the connection was closed");
-            }
-            if (c != '\r') {
-                line.write(c);
-            }
-        }
-        return line.toString(StandardCharsets.ISO_8859_1);
+        return new TcpTunnel(
+                body(ContentLengthStrategy.UNDEFINED),
+                link,
+                !answer.header(OutputEnd.HEADER).isEmpty());
     }
 
     @Override

@@ -69,7 +69,7 @@ public final class ApiClients {
     ClusterClient client(Machine machine, boolean socket) {
         Credentials own = certificate.credentials();
         String host = address(machine);
-        // A restart may change a machine's address. A record as the key would slow down the start.
+        // A restart may change a machine's address.
         return clients.computeIfAbsent(
                 List.of(
                         machine.name(),
@@ -77,7 +77,7 @@ public final class ApiClients {
                         machine.id(),
                         StoppedMachines.isRecorded(machine),
                         socket,
-                        own.certificateText()),
+                        own.certificate()),
                 _ ->
                         ClusterClient.of(
                                 own,

@@ -1,7 +1,6 @@
 package belt.operations.access.api;
 
 import belt.client.Credentials;
-import belt.client.tls.OpenSsl;
 import belt.core.AtomicFile;
 import belt.core.BeltException;
 import belt.core.Secret;
@@ -11,7 +10,6 @@ import belt.operations.workspace.state.ClusterState;
 import belt.pki.CertificateRejected;
 import belt.pki.Operator;
 import belt.pki.Validity;
-import belt.pki.curve.QuickCurve;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
@@ -51,9 +49,6 @@ public final class OperatorCertificate {
         if (credentials == null
                 || (modified != 0 && modified != readMillis)
                 || (aged(credentials) && canRenew())) {
-            if (!OpenSsl.isAvailable()) {
-                QuickCurve.register();
-            }
             Credentials read = hasCertificate() ? stored() : null;
             if (read == null || aged(read)) {
                 read = renewed(read);
@@ -138,7 +133,6 @@ public final class OperatorCertificate {
     }
 
     private boolean aged(Credentials own) {
-        return new Validity(own.dates().notBefore(), own.dates().notAfter())
-                .needsRenewal(clock.instant());
+        return Validity.of(own.certificate()).needsRenewal(clock.instant());
     }
 }

@@ -3,7 +3,6 @@ package belt.operations.access.certificate;
 import belt.client.ClusterClient;
 import belt.client.NodeQuery;
 import belt.client.ServiceSummary;
-import belt.client.tls.CertificateDates;
 import belt.core.BeltException;
 import belt.core.Fanout;
 import belt.core.Outcome;
@@ -260,13 +259,8 @@ public final class CertificateInspector {
     }
 
     private static boolean expiresSoon(Path certificate, Instant now) {
-        try {
-            return CertificateDates.find(Files.readString(certificate))
-                    .filter(dates -> isNear(now, dates.notAfter()))
-                    .isPresent();
-        } catch (IOException _) {
-            return false;
-        }
+        X509Certificate stored = read(certificate);
+        return stored != null && isNear(now, stored.getNotAfter().toInstant());
     }
 
     private static boolean isNear(Instant now, Instant end) {

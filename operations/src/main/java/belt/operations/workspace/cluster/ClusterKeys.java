@@ -9,7 +9,6 @@ import belt.pki.Operator;
 import belt.pki.OperatorCa;
 import belt.pki.OperatorRole;
 import belt.pki.Pem;
-import belt.pki.curve.QuickCurve;
 import belt.provision.ssh.key.SshKeyPair;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -50,7 +49,6 @@ public final class ClusterKeys {
 
     /// The keys in the folder; for a personal folder, those that the cluster lends.
     public static ClusterKeys of(ClusterState cluster, InstantSource clock, LentKeys lent) {
-        QuickCurve.register();
         return new ClusterKeys(cluster, clock, lent);
     }
 

@@ -3,9 +3,6 @@ package belt.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import belt.client.tls.JdkSession;
-import belt.client.tls.OpenSslSession;
-import belt.client.tls.TlsSession;
 import java.io.IOException;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
@@ -19,32 +16,21 @@ import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSocket;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/// Both TLS implementations must accept the same servers and behave alike. Requires OpenSSL 3.
 @Timeout(60)
-class TlsSessionTest {
-    enum Library {
-        OPENSSL,
-        JDK
-    }
-
+class TlsLinkTest {
     private static final String HOST = "127.0.0.1";
 
     @TempDir private Path folder;
 
-    private static TlsLink connect(Library library, Credentials own, TestNode node, String host)
-            throws IOException {
+    private static TlsLink connect(Credentials own, TestNode node, String host) throws IOException {
         var socket = new Socket(node.server().getInetAddress(), node.server().getLocalPort());
-        TlsSession session =
-                (library == Library.JDK ? own.withoutOpenSsl() : own).newSession(socket, host);
-        assertThat(session)
-                .isInstanceOf(library == Library.JDK ? JdkSession.class : OpenSslSession.class);
-        return new TlsLink(socket, session);
+        return TlsLink.over(socket, socket, own.context(), host);
     }
 
     private static <T> Future<T> start(Callable<T> work) {
@@ -67,33 +53,25 @@ class TlsSessionTest {
                 });
     }
 
-    private static void assertRejects(Library library, Credentials own, TestNode node, String host)
+    private static void assertRejects(Credentials own, TestNode node, String host)
             throws IOException {
         echo(node);
-        try (TlsLink link = connect(library, own, node, host)) {
-            assertThatThrownBy(link.session()::handshake).isInstanceOf(SSLException.class);
+        try (TlsLink link = connect(own, node, host)) {
+            assertThatThrownBy(link.tls()::startHandshake).isInstanceOf(SSLException.class);
             assertThatThrownBy(() -> link.output().write(1)).isInstanceOf(IOException.class);
         }
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "OPENSSL,127.0.0.2",
-        "OPENSSL,::1",
-        "OPENSSL,node2",
-        "OPENSSL,''",
-        "JDK,127.0.0.2",
-        "JDK,node2"
-    })
-    void rejectsACertificateForAnotherHost(Library library, String host) throws Exception {
+    @ValueSource(strings = {"127.0.0.2", "::1", "node2"})
+    void rejectsACertificateForAnotherHost(String host) throws Exception {
         try (TestNode node = TestNode.listen(folder)) {
-            assertRejects(library, node.credentials(), node, host);
+            assertRejects(node.credentials(), node, host);
         }
     }
 
-    @ParameterizedTest
-    @EnumSource
-    void rejectsAnotherCaAnExpiredCertificateAndOlderProtocols(Library library) throws Exception {
+    @Test
+    void rejectsAnotherCaAnExpiredCertificateAndOlderProtocols() throws Exception {
         InstantSource now = InstantSource.system();
         try (TestNode node = TestNode.listen(folder);
                 TestNode expired =
@@ -101,22 +79,22 @@ class TlsSessionTest {
                                 Files.createDirectory(folder.resolve("other")),
                                 InstantSource.offset(now, Duration.ofDays(-1100)),
                                 now)) {
-            assertRejects(library, expired.credentials(), node, HOST);
-            assertRejects(library, expired.credentials(), expired, HOST);
+            assertRejects(expired.credentials(), node, HOST);
+            assertRejects(expired.credentials(), expired, HOST);
             node.server().setEnabledProtocols(new String[] {"TLSv1.2"});
-            assertRejects(library, node.credentials(), node, HOST);
+            assertRejects(node.credentials(), node, HOST);
         }
     }
 
     @ParameterizedTest
-    @CsvSource({"OPENSSL,127.0.0.1", "OPENSSL,node1", "JDK,127.0.0.1"})
-    void readsWhileWritingAndAfterAHalfClose(Library library, String host) throws Exception {
+    @ValueSource(strings = {"127.0.0.1", "node1"})
+    void readsWhileWritingAndAfterAHalfClose(String host) throws Exception {
         byte[] data = new byte[1_000_003];
         new Random(1).nextBytes(data);
         try (TestNode node = TestNode.listen(folder);
-                TlsLink link = connect(library, node.credentials(), node, host)) {
+                TlsLink link = connect(node.credentials(), node, host)) {
             echo(node);
-            link.session().handshake();
+            link.tls().startHandshake();
             link.output().write(7);
             assertThat(link.input().read()).isEqualTo(7);
             Future<byte[]> echoed = start(() -> link.input().readNBytes(data.length));
@@ -127,17 +105,16 @@ class TlsSessionTest {
         }
     }
 
-    @ParameterizedTest
-    @EnumSource
-    void continuesAfterTimeouts(Library library) throws Exception {
+    @Test
+    void continuesAfterTimeouts() throws Exception {
         try (TestNode node = TestNode.listen(folder);
-                TlsLink link = connect(library, node.credentials(), node, HOST)) {
+                TlsLink link = connect(node.credentials(), node, HOST)) {
             link.limitReads(Duration.ofMillis(1));
-            assertThatThrownBy(link.session()::handshake)
+            assertThatThrownBy(link.tls()::startHandshake)
                     .isInstanceOf(SocketTimeoutException.class);
             echo(node);
             link.limitReads(Duration.ZERO);
-            link.session().handshake();
+            link.tls().startHandshake();
             link.limitReads(Duration.ofMillis(1));
             assertThatThrownBy(link.input()::read).isInstanceOf(SocketTimeoutException.class);
             link.limitReads(Duration.ZERO);
@@ -146,15 +123,14 @@ class TlsSessionTest {
         }
     }
 
-    @ParameterizedTest
-    @EnumSource
-    void closingEndsAReadAndLaterCallsFail(Library library) throws Exception {
+    @Test
+    void closingEndsAReadAndLaterCallsFail() throws Exception {
         try (TestNode node = TestNode.listen(folder)) {
-            TlsLink link = connect(library, node.credentials(), node, HOST);
+            TlsLink link = connect(node.credentials(), node, HOST);
             try (var silent = (SSLSocket) node.server().accept()) {
                 Future<Integer> reader =
                         start(() -> {
-                            link.session().handshake();
+                            link.tls().startHandshake();
                             link.output().write(7);
                             return link.input().read();
                         });
@@ -167,12 +143,43 @@ class TlsSessionTest {
         }
     }
 
+    @Test
+    void closingEndsAWriteToANodeThatDoesNotRead() throws Exception {
+        try (TestNode node = TestNode.listen(folder)) {
+            TlsLink link = connect(node.credentials(), node, HOST);
+            try (var silent = (SSLSocket) node.server().accept()) {
+                Future<Boolean> writer =
+                        start(() -> {
+                            link.output().write(new byte[32 << 20]);
+                            return true;
+                        });
+                assertThat(silent.getInputStream().read()).isZero();
+                link.close();
+                assertThatThrownBy(writer::get).hasCauseInstanceOf(IOException.class);
+            }
+        }
+    }
+
+    @Test
+    void anInterruptEndsTheReadOfAVirtualThread() throws Exception {
+        try (TestNode node = TestNode.listen(folder);
+                TlsLink link = connect(node.credentials(), node, HOST)) {
+            echo(node);
+            link.tls().startHandshake();
+            Future<Integer> reader =
+                    start(() -> {
+                        Thread.currentThread().interrupt();
+                        return link.input().read();
+                    });
+            assertThatThrownBy(reader::get).hasCauseInstanceOf(IOException.class);
+        }
+    }
+
     /// The issuer and the common name match, so only the extended key usage differs from a node's certificate.
-    @ParameterizedTest
-    @EnumSource
-    void rejectsAnOperatorsCertificate(Library library) throws Exception {
+    @Test
+    void rejectsAnOperatorsCertificate() throws Exception {
         try (TestNode node = TestNode.listenAsOperator(folder)) {
-            assertRejects(library, node.credentials(), node, "node1");
+            assertRejects(node.credentials(), node, "node1");
         }
     }
 }
