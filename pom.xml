@@ -221,8 +221,7 @@
       <dependency>
         <groupId>com.networknt</groupId><artifactId>json-schema-validator</artifactId><version>${version.json-schema-validator}</version>
         <exclusions>
-          <!-- the tests use the Jackson and the YAML parser that belt already has -->
-          <exclusion><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></exclusion>
+          <!-- the tests use the YAML parser that belt already has -->
           <exclusion><groupId>com.fasterxml.jackson.dataformat</groupId><artifactId>jackson-dataformat-yaml</artifactId></exclusion>
         </exclusions>
       </dependency>

@@ -15,7 +15,8 @@
     <dependency><groupId>belt</groupId><artifactId>belt-core</artifactId></dependency>
     <dependency><groupId>belt</groupId><artifactId>belt-model</artifactId></dependency>
     <dependency><groupId>com.github.docker-java</groupId><artifactId>docker-java-transport-httpclient5</artifactId></dependency>
-    <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
+    <!-- annotates the transport's classes; javac warns without it -->
+    <dependency><groupId>org.immutables</groupId><artifactId>value-annotations</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>belt</groupId><artifactId>belt-core</artifactId><type>test-jar</type><scope>test</scope></dependency>
   </dependencies>
 </project>

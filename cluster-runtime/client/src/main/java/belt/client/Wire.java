@@ -194,7 +194,7 @@ final class Wire implements AutoCloseable {
         Started started = atAManager(node -> node.start(path));
         boolean reusable = false;
         try {
-            JsonListReader.forEach(started.answer().body(), action);
+            JsonObject.forEach(started.answer().body(), action);
             started.answer().body().readAllBytes();
             reusable = started.answer().reusable();
         } catch (IOException e) {

@@ -65,7 +65,7 @@ class TaskGroupsTest {
                         .getBytes(StandardCharsets.UTF_8);
         var in = new ByteArrayInputStream(list);
         var consumed = new ArrayList<Integer>();
-        JsonListReader.forEach(in, _ -> consumed.add(list.length - in.available()));
+        JsonObject.forEach(in, _ -> consumed.add(list.length - in.available()));
         assertThat(consumed).hasSize(2_001);
         assertThat(consumed.getFirst()).isLessThan(list.length / 10);
     }

@@ -36,7 +36,7 @@ class UnknownMembersTest {
     void whatIsNoObjectIsRefused() {
         assertThatThrownBy(() -> parse("<html>"))
                 .isInstanceOf(IOException.class)
-                .hasMessage("expected a value instead of '<' at byte 0");
+                .hasMessage("unexpected character ('<'): expected a valid value at column 1");
         assertThatThrownBy(() -> parse("[]"))
                 .isInstanceOf(IOException.class)
                 .hasMessage("expected an object");

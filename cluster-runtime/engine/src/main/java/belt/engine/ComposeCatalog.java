@@ -2,9 +2,9 @@ package belt.engine;
 
 import belt.core.BeltException;
 import belt.core.StackLabel;
+import belt.core.json.Json;
+import belt.core.json.JsonObject;
 import belt.model.ComposeContainer;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -12,6 +12,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 
 /// The containers and networks that Docker Compose has created in one engine.
@@ -38,13 +39,13 @@ public final class ComposeCatalog {
     /// The containers of all projects, sorted by name.
     public List<ComposeContainer> containers() throws InterruptedException {
         var found = new ArrayList<ComposeContainer>();
-        JsonNode engine = null;
-        for (JsonNode each : get("/containers/json?all=1&" + labelled(PROJECT))) {
-            JsonNode labels = each.path("Labels");
+        JsonObject engine = null;
+        for (JsonObject each : list("/containers/json?all=1&" + labelled(PROJECT))) {
+            JsonObject labels = each.object("Labels");
             if (labels.has(PREFIX + "service") && !labels.has("com.docker.swarm.task.id")) {
                 try {
-                    JsonNode details = inspect(each.path("Id").asText());
-                    JsonNode image = inspectImage(details);
+                    JsonObject details = inspect(each.text("Id"));
+                    JsonObject image = inspectImage(details);
                     if (!inheritsLabels(details, image)) {
                         engine = engine == null ? get("/info") : engine;
                         found.add(container(details, image, engine));
@@ -61,95 +62,91 @@ public final class ComposeCatalog {
     /// All running containers, whichever tool has created them.
     public List<RunningContainer> running() throws InterruptedException {
         var found = new ArrayList<RunningContainer>();
-        get("/containers/json").forEach(each -> found.add(RunningContainer.of(each)));
+        list("/containers/json").forEach(each -> found.add(RunningContainer.of(each)));
         return found;
     }
 
     /// An image that Compose has built passes its project's labels on to any container.
-    private static boolean inheritsLabels(JsonNode container, JsonNode image) {
-        return !container.at("/Config/Labels").has(PREFIX + "config-hash")
-                && image.at("/Config/Labels").has(PROJECT);
+    private static boolean inheritsLabels(JsonObject container, JsonObject image) {
+        return !container.has("Config", "Labels", PREFIX + "config-hash")
+                && image.has("Config", "Labels", PROJECT);
     }
 
     /// Empty if the engine no longer has the image.
-    private JsonNode inspectImage(JsonNode container) throws InterruptedException {
+    private JsonObject inspectImage(JsonObject container) throws InterruptedException {
         try {
-            return get("/images/" + container.path("Image").asText() + "/json");
+            return get("/images/" + container.text("Image") + "/json");
         } catch (BeltException.NotFound _) {
             return inspectRebuiltImage(container);
         }
     }
 
     /// With the containerd image store, a build that changes only the attestations replaces the image's ID, and Compose keeps the container.
-    private JsonNode inspectRebuiltImage(JsonNode container) throws InterruptedException {
+    private JsonObject inspectRebuiltImage(JsonObject container) throws InterruptedException {
         try {
-            JsonNode image =
-                    get("/images/" + container.at("/Config/Image").asText() + "/json?manifests=1");
-            for (JsonNode manifest : image.path("Manifests")) {
-                if (manifest.path("ID").equals(container.at("/ImageManifestDescriptor/digest"))) {
+            JsonObject image =
+                    get("/images/" + container.text("Config", "Image") + "/json?manifests=1");
+            for (JsonObject manifest : image.objects("Manifests")) {
+                if (Objects.equals(
+                        manifest.find("ID"), container.find("ImageManifestDescriptor", "digest"))) {
                     return image;
                 }
             }
         } catch (BeltException.NotFound _) {
             // The tag is gone too.
         }
-        return EngineApi.json().createObjectNode();
+        return JsonObject.empty();
     }
 
-    private static List<ComposeContainer.Variable> environment(JsonNode container, JsonNode image) {
-        var inherited = new ArrayList<JsonNode>();
-        image.at("/Config/Env").forEach(inherited::add);
+    private static List<ComposeContainer.Variable> environment(
+            JsonObject container, JsonObject image) {
+        List<String> inherited = image.texts("Config", "Env");
         var variables = new ArrayList<ComposeContainer.Variable>();
-        for (JsonNode entry : container.at("/Config/Env")) {
-            if (entry.asText().contains("=")) {
+        for (String entry : container.texts("Config", "Env")) {
+            if (entry.contains("=")) {
                 variables.add(
                         ComposeContainer.Variable.of(
-                                container.path("Id").asText(),
-                                entry.asText(),
-                                inherited.contains(entry)));
+                                container.text("Id"), entry, inherited.contains(entry)));
             }
         }
         return variables;
     }
 
-    private static ComposeContainer container(JsonNode json, JsonNode image, JsonNode engine) {
+    private static ComposeContainer container(
+            JsonObject json, JsonObject image, JsonObject engine) {
         var mounts = new ArrayList<ComposeContainer.Data>();
-        for (JsonNode mount : json.path("Mounts")) {
-            String source =
-                    mount.path(mount.path("Type").asText().equals("bind") ? "Source" : "Name")
-                            .asText();
+        for (JsonObject mount : json.objects("Mounts")) {
+            String source = mount.text(mount.text("Type").equals("bind") ? "Source" : "Name");
             if (!source.isEmpty()) {
                 mounts.add(
                         new ComposeContainer.Data(
-                                source,
-                                mount.path("Destination").asText(),
-                                mount.path("RW").asBoolean()));
+                                source, mount.text("Destination"), mount.flag("RW")));
             }
         }
         mounts.sort(Comparator.comparing(ComposeContainer.Data::target));
         var digests = new ArrayList<String>();
-        image.path("RepoDigests")
-                .forEach(each -> digests.add(each.asText().replaceFirst(".*@", "")));
-        JsonNode labels = json.at("/Config/Labels");
+        image.texts("RepoDigests").forEach(each -> digests.add(each.replaceFirst(".*@", "")));
+        JsonObject labels = json.object("Config", "Labels");
+        String number = labels.text(PREFIX + "container-number");
         var inspected = new InspectedSettings(json, image, engine);
         return new ComposeContainer(
-                json.path("Id").asText(),
-                json.path("Name").asText().replaceFirst("^/", ""),
-                labels.path(PROJECT).asText(),
-                labels.path(PREFIX + "service").asText(),
-                labels.path(PREFIX + "oneoff").asText().equals("True")
+                json.text("Id"),
+                json.text("Name").replaceFirst("^/", ""),
+                labels.text(PROJECT),
+                labels.text(PREFIX + "service"),
+                labels.text(PREFIX + "oneoff").equals("True")
                         ? 0
-                        : labels.path(PREFIX + "container-number").asLong(1),
-                json.at("/Config/Image").asText(),
-                image.path("Id").asText(),
-                json.at("/State/Running").asBoolean()
-                                && json.at("/State/Health/Status").asText().equals("unhealthy")
+                        : number.matches("\\d{1,18}") ? Long.parseLong(number) : 1,
+                json.text("Config", "Image"),
+                image.text("Id"),
+                json.flag("State", "Running")
+                                && json.text("State", "Health", "Status").equals("unhealthy")
                         ? "unhealthy"
-                        : json.at("/State/Status").asText(),
+                        : json.text("State", "Status"),
                 mounts,
                 environment(json, image),
                 digests,
-                inspected.settings(labels.path(PROJECT).asText(), BARRIER),
+                inspected.settings(labels.text(PROJECT), BARRIER),
                 inspected.ports(),
                 FileFingerprints.of(json, mounts));
     }
@@ -163,7 +160,7 @@ public final class ComposeCatalog {
     public void block(String id) throws InterruptedException {
         api.post(
                 "/networks/" + BARRIER + "/connect",
-                naming(id).set("EndpointConfig", EngineApi.json().createObjectNode()));
+                naming(id).put(JsonObject.empty(), "EndpointConfig"));
     }
 
     public boolean isBlocked(String id) throws InterruptedException {
@@ -182,8 +179,8 @@ public final class ComposeCatalog {
     /// The IDs of the containers of the cluster's stack with this name, including the stopped ones.
     public List<String> tasks(String stack) throws InterruptedException {
         var ids = new ArrayList<String>();
-        get("/containers/json?all=1&" + labelled(StackLabel.NAME + "=" + stack))
-                .forEach(each -> ids.add(each.path("Id").asText()));
+        list("/containers/json?all=1&" + labelled(StackLabel.NAME + "=" + stack))
+                .forEach(each -> ids.add(each.text("Id")));
         return ids;
     }
 
@@ -193,27 +190,27 @@ public final class ComposeCatalog {
         var saved = new ArrayList<SavedNetwork>();
         for (Map.Entry<String, String> each : networks(project).entrySet()) {
             String name = each.getKey();
-            JsonNode network = get("/networks/" + each.getValue());
-            for (Map.Entry<String, JsonNode> user : network.path("Containers").properties()) {
-                if (!containers.contains(user.getKey())) {
+            JsonObject network = get("/networks/" + each.getValue());
+            for (String user : network.object("Containers").names()) {
+                if (!containers.contains(user)) {
                     throw new BeltException.Conflict(
                             EngineProblem.CONFLICT,
                             "container %s is not part of the project but uses its network %s; disconnect it first"
-                                    .formatted(user.getValue().path("Name").asText(), name));
+                                    .formatted(network.text("Containers", user, "Name"), name));
                 }
             }
             var connections = new HashMap<String, String>();
             for (String id : containers) {
-                if (endpoints(id).path(name) instanceof ObjectNode endpoint) {
+                JsonObject endpoint = endpoints(id).objectIfAny(name);
+                if (endpoint != null) {
                     endpoint.retain("Aliases", "Links", "IPAMConfig", "DriverOpts", "GwPriority");
-                    connections.put(id, naming(id).set("EndpointConfig", endpoint).toString());
+                    connections.put(id, naming(id).put(endpoint, "EndpointConfig").toString());
                 }
             }
             saved.add(
                     new SavedNetwork(
                             name,
-                            ((ObjectNode) network)
-                                    .retain(
+                            network.retain(
                                             "Name",
                                             "Driver",
                                             "IPAM",
@@ -223,7 +220,7 @@ public final class ComposeCatalog {
                                             "Attachable",
                                             "EnableIPv4",
                                             "EnableIPv6")
-                                    .put("CheckDuplicate", true)
+                                    .put(true, "CheckDuplicate")
                                     .toString(),
                             connections));
         }
@@ -233,13 +230,13 @@ public final class ComposeCatalog {
     /// The IDs of a project's networks, by name.
     public Map<String, String> networks(String project) throws InterruptedException {
         var ids = new TreeMap<String, String>();
-        get("/networks?" + labelled(PROJECT + "=" + project))
-                .forEach(each -> ids.put(each.path("Name").asText(), each.path("Id").asText()));
+        list("/networks?" + labelled(PROJECT + "=" + project))
+                .forEach(each -> ids.put(each.text("Name"), each.text("Id")));
         return ids;
     }
 
     public void create(SavedNetwork network) throws IOException, InterruptedException {
-        api.post("/networks/create", EngineApi.json().readTree(network.definition()));
+        api.post("/networks/create", JsonObject.parse(network.definition()));
     }
 
     /// A stopped container still refers to the ID that the network had before it was removed.
@@ -250,7 +247,7 @@ public final class ComposeCatalog {
             disconnect(network.name(), id);
             api.post(
                     "/networks/" + EngineApi.encode(network.name()) + "/connect",
-                    EngineApi.json().readTree(connection));
+                    JsonObject.parse(connection));
         }
     }
 
@@ -260,25 +257,27 @@ public final class ComposeCatalog {
         }
     }
 
-    private JsonNode endpoints(String id) throws InterruptedException {
-        return inspect(id).at("/NetworkSettings/Networks");
+    private JsonObject endpoints(String id) throws InterruptedException {
+        return inspect(id).object("NetworkSettings", "Networks");
     }
 
-    private JsonNode inspect(String id) throws InterruptedException {
+    private JsonObject inspect(String id) throws InterruptedException {
         return get("/containers/" + EngineApi.encode(id) + "/json");
     }
 
-    private JsonNode get(String path) throws InterruptedException {
+    private JsonObject get(String path) throws InterruptedException {
         return api.within(TIMEOUT, () -> api.get(path));
     }
 
-    private static ObjectNode naming(String container) {
-        return EngineApi.json().createObjectNode().put("Container", container);
+    private List<JsonObject> list(String path) throws InterruptedException {
+        return api.within(TIMEOUT, () -> api.list(path));
+    }
+
+    private static JsonObject naming(String container) {
+        return JsonObject.empty().put(container, "Container");
     }
 
     private static String labelled(String label) {
-        return "filters="
-                + EngineApi.encode(
-                        EngineApi.json().valueToTree(Map.of("label", List.of(label))).toString());
+        return "filters=" + EngineApi.encode(Json.compact(Map.of("label", List.of(label))));
     }
 }

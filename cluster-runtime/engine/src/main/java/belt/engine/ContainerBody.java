@@ -1,5 +1,6 @@
 package belt.engine;
 
+import belt.core.json.JsonObject;
 import belt.model.ContainerSpec;
 import belt.model.Device;
 import belt.model.DeviceRequest;
@@ -9,8 +10,6 @@ import belt.model.LogDriver;
 import belt.model.Mount;
 import belt.model.TaskOption;
 import belt.model.image.ClusterImage;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -22,16 +21,15 @@ import org.jspecify.annotations.Nullable;
 /// The body of `POST /containers/create` (swarm-semantics §1.5). Unset values are left out, so that the image's and the
 /// engine's defaults apply.
 final class ContainerBody {
-    private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
 
     private ContainerBody() {}
 
-    static ObjectNode of(NewContainer wanted) {
+    static JsonObject of(NewContainer wanted) {
         ContainerSpec spec = wanted.spec();
-        ObjectNode body = NODES.objectNode();
+        JsonObject body = JsonObject.empty();
         body.put(
-                "Image",
-                ClusterImage.find(spec.image()).map(ClusterImage::engineName).orElse(spec.image()));
+                ClusterImage.find(spec.image()).map(ClusterImage::engineName).orElse(spec.image()),
+                "Image");
         putText(body, "Hostname", spec.hostname());
         putText(body, "Domainname", spec.domainname());
         putText(body, "User", spec.user());
@@ -41,7 +39,7 @@ final class ContainerBody {
         putMap(body, "Labels", wanted.labels());
         List<String> access = HostAccess.restricted(spec);
         if (!access.isEmpty()) {
-            body.withObject("/Labels").put(HostAccess.LABEL, String.join(", ", access));
+            body.put(String.join(", ", access), "Labels", HostAccess.LABEL);
         }
         putTexts(body, "Entrypoint", spec.command());
         putTexts(body, "Cmd", spec.args());
@@ -50,29 +48,31 @@ final class ContainerBody {
         putTrue(body, "StdinOnce", spec.openStdin() && TaskOption.CLIENT_START.isSet(spec));
         Duration grace = spec.stopGracePeriod();
         if (grace != null) {
-            body.put("StopTimeout", DockerEngine.wholeSeconds(grace));
+            body.put(DockerEngine.wholeSeconds(grace), "StopTimeout");
         }
         if (spec.healthcheck() != null) {
-            body.set("Healthcheck", health(spec.healthcheck()));
+            body.put(health(spec.healthcheck()), "Healthcheck");
         }
-        ObjectNode exposed = NODES.objectNode();
-        wanted.ports().forEach(binding -> exposed.putObject(portKey(binding)));
+        JsonObject exposed = JsonObject.empty();
+        wanted.ports().forEach(binding -> exposed.put(Map.of(), portKey(binding)));
         putObject(body, "ExposedPorts", exposed);
-        body.set("HostConfig", hostConfig(wanted));
+        body.put(hostConfig(wanted), "HostConfig");
         if (!wanted.attachments()
                 .isEmpty()) { // older engines take one here; the others are connected before the
             // start
             NewContainer.Attachment first = wanted.attachments().getFirst();
-            body.putObject("NetworkingConfig")
-                    .putObject("EndpointsConfig")
-                    .set(first.network(), EngineNetworks.endpoint(first));
+            body.put(
+                    EngineNetworks.endpoint(first),
+                    "NetworkingConfig",
+                    "EndpointsConfig",
+                    first.network());
         }
         return body;
     }
 
-    private static ObjectNode hostConfig(NewContainer wanted) {
+    private static JsonObject hostConfig(NewContainer wanted) {
         ContainerSpec spec = wanted.spec();
-        ObjectNode host = NODES.objectNode();
+        JsonObject host = JsonObject.empty();
         putText(
                 host,
                 "NetworkMode",
@@ -82,7 +82,7 @@ final class ContainerBody {
         putText(host, "Isolation", spec.isolation());
         putTrue(host, "ReadonlyRootfs", spec.readOnly());
         if (spec.init() != null) {
-            host.put("Init", spec.init());
+            host.put(spec.init(), "Init");
         }
         putTexts(host, "GroupAdd", spec.groups());
         putTexts(host, "CapAdd", spec.capabilityAdd());
@@ -96,59 +96,60 @@ final class ContainerBody {
         putText(host, "PidMode", spec.pidMode());
         putText(host, "IpcMode", spec.ipcMode());
         putText(host, "Runtime", spec.ociRuntime());
-        spec.devices().forEach(device -> host.withArray("Devices").add(device(device)));
+        spec.devices().forEach(device -> host.add(device(device), "Devices"));
         spec.deviceRequests()
-                .forEach(request -> host.withArray("DeviceRequests").add(deviceRequest(request)));
+                .forEach(request -> host.add(deviceRequest(request), "DeviceRequests"));
         putMap(host, "Sysctls", spec.sysctls());
         putNumber(host, "OomScoreAdj", spec.oomScoreAdj());
         putNumber(host, "Memory", wanted.limits().memoryBytes());
         putNumber(host, "NanoCpus", wanted.limits().nanoCpus());
         putNumber(host, "PidsLimit", wanted.limits().pids());
-        spec.ulimits().forEach(limit -> host.withArray("Ulimits").add(ulimit(limit)));
+        spec.ulimits().forEach(limit -> host.add(ulimit(limit), "Ulimits"));
         for (Mount mount : spec.mounts()) {
             String relabel = spec.selinuxRelabel().getOrDefault(mount.target(), "");
             if (!relabel.isEmpty() && hasShortForm(mount)) {
-                host.withArray("Binds").add(relabelledBind(mount, relabel));
+                host.add(relabelledBind(mount, relabel), "Binds");
             } else if (mount.tmpfs() != null && !mount.tmpfs().flags().isEmpty()) {
-                host.withObject("/Tmpfs").put(mount.target(), tmpfs(mount, mount.tmpfs()));
+                host.put(tmpfs(mount, mount.tmpfs()), "Tmpfs", mount.target());
             } else {
-                host.withArray("Mounts").add(mount(mount));
+                host.add(mount(mount), "Mounts");
             }
         }
         LogDriver driver = wanted.logDriver();
         if (driver != null) {
             // options without a name are for the engine's default driver
-            ObjectNode log = NODES.objectNode();
+            JsonObject log = JsonObject.empty();
             putText(log, "Type", driver.name());
             putMap(log, "Config", driver.options());
             putObject(host, "LogConfig", log);
         }
-        ObjectNode bindings = NODES.objectNode();
+        JsonObject bindings = JsonObject.empty();
         for (NewContainer.Binding binding : wanted.ports()) {
             int published = binding.port().published();
-            bindings.withArray(portKey(binding))
-                    .addObject()
-                    .put("HostIp", binding.address())
-                    .put("HostPort", published == 0 ? "" : Integer.toString(published));
+            bindings.add(
+                    JsonObject.empty()
+                            .put(binding.address(), "HostIp")
+                            .put(published == 0 ? "" : Integer.toString(published), "HostPort"),
+                    portKey(binding));
         }
         putObject(host, "PortBindings", bindings);
         return host;
     }
 
-    private static ObjectNode device(Device device) {
-        return NODES.objectNode()
-                .put("PathOnHost", device.source())
-                .put("PathInContainer", device.target())
-                .put("CgroupPermissions", device.permissions());
+    private static JsonObject device(Device device) {
+        return JsonObject.empty()
+                .put(device.source(), "PathOnHost")
+                .put(device.target(), "PathInContainer")
+                .put(device.permissions(), "CgroupPermissions");
     }
 
-    private static ObjectNode deviceRequest(DeviceRequest request) {
-        ObjectNode node = NODES.objectNode();
+    private static JsonObject deviceRequest(DeviceRequest request) {
+        JsonObject node = JsonObject.empty();
         putText(node, "Driver", request.driver());
         putNumber(node, "Count", request.count());
         putTexts(node, "DeviceIDs", request.ids());
         if (!request.capabilities().isEmpty()) {
-            request.capabilities().forEach(node.putArray("Capabilities").addArray()::add);
+            node.put(List.of(request.capabilities()), "Capabilities");
         }
         putMap(node, "Options", request.options());
         return node;
@@ -183,18 +184,18 @@ final class ContainerBody {
         return words.length < 2 ? line : words[1] + ":" + words[0];
     }
 
-    private static ObjectNode ulimit(String text) {
+    private static JsonObject ulimit(String text) {
         int equals = text.indexOf('=');
         String[] values = text.substring(equals + 1).split(":");
-        ObjectNode limit = NODES.objectNode();
-        limit.put("Name", text.substring(0, Math.max(0, equals)));
-        limit.put("Soft", Long.parseLong(values[0]));
-        limit.put("Hard", Long.parseLong(values[values.length - 1]));
+        JsonObject limit = JsonObject.empty();
+        limit.put(text.substring(0, Math.max(0, equals)), "Name");
+        limit.put(Long.parseLong(values[0]), "Soft");
+        limit.put(Long.parseLong(values[values.length - 1]), "Hard");
         return limit;
     }
 
-    private static ObjectNode health(Healthcheck check) {
-        ObjectNode node = NODES.objectNode();
+    private static JsonObject health(Healthcheck check) {
+        JsonObject node = JsonObject.empty();
         putTexts(node, "Test", check.test());
         putNumber(node, "Interval", check.interval().toNanos());
         putNumber(node, "Timeout", check.timeout().toNanos());
@@ -204,27 +205,28 @@ final class ContainerBody {
         return node;
     }
 
-    private static ObjectNode mount(Mount mount) {
-        ObjectNode node = NODES.objectNode();
+    private static JsonObject mount(Mount mount) {
+        JsonObject node = JsonObject.empty();
         putText(node, "Type", mount.type());
         putText(node, "Source", mount.source());
         putText(node, "Target", mount.target());
         putTrue(node, "ReadOnly", mount.readOnly());
         putText(node, "Consistency", mount.consistency());
         if (mount.type().equals("bind")) {
-            ObjectNode bind = NODES.objectNode();
+            JsonObject bind = JsonObject.empty();
             putText(bind, "Propagation", mount.propagation());
             putTrue(bind, "NonRecursive", mount.nonRecursive());
             putTrue(bind, "CreateMountpoint", mount.createMountpoint());
             putObject(node, "BindOptions", bind);
         }
         if (mount.volume() != null) {
-            node.set("VolumeOptions", volume(mount.volume()));
+            node.put(volume(mount.volume()), "VolumeOptions");
         }
         if (mount.tmpfs() != null) {
-            ObjectNode tmpfs = node.putObject("TmpfsOptions");
+            JsonObject tmpfs = JsonObject.empty();
             putNumber(tmpfs, "SizeBytes", mount.tmpfs().sizeBytes());
             putNumber(tmpfs, "Mode", mount.tmpfs().mode());
+            node.put(tmpfs, "TmpfsOptions");
         }
         return node;
     }
@@ -245,55 +247,53 @@ final class ContainerBody {
         return String.join(",", words);
     }
 
-    private static ObjectNode volume(Mount.VolumeOptions options) {
-        ObjectNode node = NODES.objectNode();
+    private static JsonObject volume(Mount.VolumeOptions options) {
+        JsonObject node = JsonObject.empty();
         putTrue(node, "NoCopy", options.noCopy());
         putMap(node, "Labels", options.labels());
         putText(node, "Subpath", options.subpath());
         // options without a name are for the default driver, `local`, which mounts NFS and the like
         // by them
-        ObjectNode driver = NODES.objectNode();
+        JsonObject driver = JsonObject.empty();
         putText(driver, "Name", options.driver());
         putMap(driver, "Options", options.driverOptions());
         putObject(node, "DriverConfig", driver);
         return node;
     }
 
-    private static void putText(ObjectNode node, String key, @Nullable String value) {
+    private static void putText(JsonObject node, String key, @Nullable String value) {
         if (value != null && !value.isEmpty()) {
-            node.put(key, value);
+            node.put(value, key);
         }
     }
 
-    private static void putTrue(ObjectNode node, String key, boolean value) {
+    private static void putTrue(JsonObject node, String key, boolean value) {
         if (value) {
-            node.put(key, true);
+            node.put(true, key);
         }
     }
 
-    private static void putNumber(ObjectNode node, String key, long value) {
+    private static void putNumber(JsonObject node, String key, long value) {
         if (value != 0) {
-            node.put(key, value);
+            node.put(value, key);
         }
     }
 
-    private static void putTexts(ObjectNode node, String key, Collection<String> values) {
+    private static void putTexts(JsonObject node, String key, Collection<String> values) {
         if (!values.isEmpty()) {
-            var array = node.putArray(key);
-            List.copyOf(values).forEach(array::add);
+            node.put(List.copyOf(values), key);
         }
     }
 
-    private static void putMap(ObjectNode node, String key, Map<String, String> values) {
+    private static void putMap(JsonObject node, String key, Map<String, String> values) {
         if (!values.isEmpty()) {
-            ObjectNode map = node.putObject(key);
-            values.forEach(map::put);
+            node.put(JsonObject.of(values), key);
         }
     }
 
-    private static void putObject(ObjectNode node, String key, ObjectNode value) {
+    private static void putObject(JsonObject node, String key, JsonObject value) {
         if (!value.isEmpty()) {
-            node.set(key, value);
+            node.put(value, key);
         }
     }
 }

@@ -2,7 +2,8 @@ package belt.engine;
 
 import belt.core.BeltException;
 import belt.core.Secret;
-import com.fasterxml.jackson.databind.JsonNode;
+import belt.core.json.Json;
+import belt.core.json.JsonObject;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -29,7 +30,7 @@ public final class DockerEngine implements AutoCloseable {
     private final EngineApi api;
     private final EngineChecks checks;
     private final ContainerProcesses processes = new ContainerProcesses();
-    private volatile @Nullable JsonNode knownVersion;
+    private volatile @Nullable JsonObject knownVersion;
     private final Duration brief;
 
     /// Held while a placeholder network exists; see {@link #startAgain}.
@@ -75,10 +76,10 @@ public final class DockerEngine implements AutoCloseable {
 
     /// The engine runs several programs for `/version`, so that request is repeated only after an upgrade.
     private EngineFacts readFacts() throws InterruptedException {
-        JsonNode info = checks.readInfo();
-        defaultLogDriver = info.path("LoggingDriver").asText();
-        JsonNode version = knownVersion;
-        if (version == null || !version.path("Version").equals(info.path("ServerVersion"))) {
+        JsonObject info = checks.readInfo();
+        defaultLogDriver = info.text("LoggingDriver");
+        JsonObject version = knownVersion;
+        if (version == null || !version.text("Version").equals(info.text("ServerVersion"))) {
             version = api.get("/version");
             knownVersion = version;
         }
@@ -132,7 +133,7 @@ public final class DockerEngine implements AutoCloseable {
     /// The id of the local image with that name, tag, digest or id; empty if the engine has none.
     public Optional<String> findImage(String reference) throws InterruptedException {
         try {
-            return Optional.of(api.get("/images/" + reference + "/json").path("Id").asText());
+            return Optional.of(api.get("/images/" + reference + "/json").text("Id"));
         } catch (BeltException.NotFound e) {
             return Optional.empty();
         }
@@ -155,7 +156,10 @@ public final class DockerEngine implements AutoCloseable {
                     new BufferedReader(
                             new InputStreamReader(progress.body(), StandardCharsets.UTF_8));
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-                Optional<String> error = EngineImages.findError(EngineApi.json().readTree(line));
+                Optional<String> error =
+                        line.isBlank()
+                                ? Optional.empty()
+                                : EngineImages.findError(JsonObject.parse(line));
                 if (error.isPresent()) {
                     throw new BeltException.OperationFailed(
                             EngineProblem.PULL,
@@ -179,15 +183,13 @@ public final class DockerEngine implements AutoCloseable {
     /// @throws BeltException.InvalidInput if the engine refuses a part of it, or is too old to support it
     public String create(NewContainer wanted) throws InterruptedException {
         if (LaterApi.isIn(wanted.spec())) {
-            LaterApi.check(wanted, api.get("/version").path("ApiVersion").asText());
+            LaterApi.check(wanted, api.get("/version").text("ApiVersion"));
         }
         String path = "/containers/create?name=" + EngineApi.encode(wanted.name());
         NewContainer limited =
                 wanted.withLogDriver(LOG_LIMITS.applyTo(wanted.logDriver(), defaultLogDriver));
         String id =
-                checks.launch(false, () -> api.post(path, ContainerBody.of(limited)))
-                        .path("Id")
-                        .asText();
+                checks.launch(false, () -> api.post(path, ContainerBody.of(limited))).text("Id");
         connect(id, wanted);
         return id;
     }
@@ -211,7 +213,7 @@ public final class DockerEngine implements AutoCloseable {
     /// Starts a container that has been reconnected. The ID of its first network is fixed in its `NetworkMode`, and recent engines refuse to
     /// start it unless that resolves, even if it has left that network. A temporary network with the ID as its name satisfies them.
     public void startAgain(String id) throws InterruptedException {
-        String mode = api.get("/containers/" + id + "/json").at("/HostConfig/NetworkMode").asText();
+        String mode = api.get("/containers/" + id + "/json").text("HostConfig", "NetworkMode");
         if (!mode.matches("[0-9a-f]{64}") || networks().find(mode).equals(Optional.of(mode))) {
             start(id);
             return;
@@ -221,10 +223,7 @@ public final class DockerEngine implements AutoCloseable {
             if (networks().find(mode).isEmpty()) {
                 api.post(
                         "/networks/create",
-                        EngineApi.json()
-                                .createObjectNode()
-                                .put("Name", mode)
-                                .put("ConfigOnly", true));
+                        JsonObject.empty().put(mode, "Name").put(true, "ConfigOnly"));
             }
             try {
                 start(id);
@@ -244,13 +243,11 @@ public final class DockerEngine implements AutoCloseable {
     /// Inspects the containers that pass the filters of `docker ps --all`.
     public List<ContainerSetup> inspect(Map<String, List<String>> filters)
             throws InterruptedException {
-        String query = EngineApi.encode(EngineApi.json().valueToTree(filters).toString());
+        String query = EngineApi.encode(Json.compact(filters));
         var found = new ArrayList<ContainerSetup>();
-        for (JsonNode each : api.get("/containers/json?all=1&filters=" + query)) {
+        for (JsonObject each : api.list("/containers/json?all=1&filters=" + query)) {
             try {
-                found.add(
-                        EngineReplies.setup(
-                                api.get("/containers/" + each.path("Id").asText() + "/json")));
+                found.add(EngineReplies.setup(api.get("/containers/" + each.text("Id") + "/json")));
             } catch (BeltException.NotFound _) {
                 // removed meanwhile
             }
@@ -313,10 +310,9 @@ public final class DockerEngine implements AutoCloseable {
     /// @param label `key` or `key=value`
     /// @return id and labels of each
     public Map<String, Map<String, String>> list(String label) throws InterruptedException {
-        String filters =
-                EngineApi.json().valueToTree(Map.of("label", new String[] {label})).toString();
+        String filters = Json.compact(Map.of("label", List.of(label)));
         return EngineReplies.list(
-                api.get("/containers/json?all=1&filters=" + EngineApi.encode(filters)));
+                api.list("/containers/json?all=1&filters=" + EngineApi.encode(filters)));
     }
 
     /// Lists the running or paused containers that mount any of these volumes.
@@ -324,8 +320,9 @@ public final class DockerEngine implements AutoCloseable {
     /// @return their labels by container id
     public Map<String, Map<String, String>> listRunningWith(List<String> volumes)
             throws InterruptedException {
-        String filters = EngineApi.json().valueToTree(Map.of("volume", volumes)).toString();
-        return EngineReplies.list(api.get("/containers/json?filters=" + EngineApi.encode(filters)));
+        String filters = Json.compact(Map.of("volume", volumes));
+        return EngineReplies.list(
+                api.list("/containers/json?filters=" + EngineApi.encode(filters)));
     }
 
     /// Reads a container's log until its end, or with `follow` until the container ends. Interrupt the caller to stop.

@@ -1,9 +1,7 @@
 package belt.engine;
 
 import belt.core.BeltException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.MissingNode;
+import belt.core.json.JsonObject;
 import com.github.dockerjava.httpclient5.ApacheDockerHttpClient;
 import com.github.dockerjava.transport.DockerHttpClient;
 import com.github.dockerjava.transport.DockerHttpClient.Request;
@@ -16,6 +14,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Callable;
@@ -29,7 +28,6 @@ import org.jspecify.annotations.Nullable;
 /// Requests to one engine over its Unix socket: sends and receives JSON trees, and maps the engine's errors to
 /// exceptions of belt. It uses docker-java's transport without its object mapping (docs/adr/0080).
 final class EngineApi implements AutoCloseable {
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     private final Path socket;
     private final DockerHttpClient http;
@@ -86,16 +84,24 @@ final class EngineApi implements AutoCloseable {
         }
     }
 
-    JsonNode get(String path) throws InterruptedException {
-        return json("GET", path, null, Map.of());
+    JsonObject get(String path) throws InterruptedException {
+        return object(json("GET", path, null));
     }
 
-    JsonNode post(String path, @Nullable JsonNode body) throws InterruptedException {
-        return json("POST", path, body, Map.of());
+    List<JsonObject> list(String path) throws InterruptedException {
+        return JsonObject.objectsIn(json("GET", path, null));
+    }
+
+    JsonObject post(String path, @Nullable JsonObject body) throws InterruptedException {
+        return object(json("POST", path, body));
+    }
+
+    private static JsonObject object(@Nullable Object reply) {
+        return reply instanceof Map<?, ?> map ? JsonObject.of(map) : JsonObject.empty();
     }
 
     void delete(String path) throws InterruptedException {
-        json("DELETE", path, null, Map.of());
+        json("DELETE", path, null);
     }
 
     /// Sends a request and reads the whole response.
@@ -105,12 +111,11 @@ final class EngineApi implements AutoCloseable {
     /// @throws BeltException.InvalidInput on other client errors
     /// @throws BeltException.OperationFailed if the engine failed
     /// @throws BeltException.Unreachable if it does not respond
-    private JsonNode json(
-            String method, String path, @Nullable JsonNode body, Map<String, String> headers)
+    private @Nullable Object json(String method, String path, @Nullable JsonObject body)
             throws InterruptedException {
-        try (Response response = open(method, path, body, headers)) {
+        try (Response response = open(method, path, body, Map.of())) {
             byte[] bytes = response.getBody().readAllBytes();
-            return bytes.length == 0 ? MissingNode.getInstance() : JSON.readTree(bytes);
+            return bytes.length == 0 ? null : JsonObject.parseAny(bytes);
         } catch (IOException e) {
             throw broken(method, path, e);
         }
@@ -160,12 +165,12 @@ final class EngineApi implements AutoCloseable {
     }
 
     private Response open(
-            String method, String path, @Nullable JsonNode body, Map<String, String> headers)
+            String method, String path, @Nullable JsonObject body, Map<String, String> headers)
             throws InterruptedException {
         var request = Request.builder().method(method).path(path).putAllHeaders(headers);
         if (body != null) {
-            byte[] bytes = body.toString().getBytes(StandardCharsets.UTF_8);
-            request.putHeader("Content-Type", "application/json").bodyBytes(bytes);
+
+            request.putHeader("Content-Type", "application/json").bodyBytes(body.bytes());
         }
         return execute(method, path, request);
     }
@@ -189,8 +194,8 @@ final class EngineApi implements AutoCloseable {
     private static String message(Response response) {
         try {
             String text = new String(response.getBody().readAllBytes(), StandardCharsets.UTF_8);
-            JsonNode tree = text.startsWith("{") ? JSON.readTree(text) : MissingNode.getInstance();
-            return tree.path("message").asText(text).strip();
+            String message = text.startsWith("{") ? JsonObject.parse(text).text("message") : "";
+            return (message.isEmpty() ? text : message).strip();
         } catch (IOException e) {
             return "status " + response.getStatusCode();
         }
@@ -223,10 +228,6 @@ final class EngineApi implements AutoCloseable {
                         "the engine at " + socket + " is not responding",
                         cause)
                 .withDetail(detail);
-    }
-
-    static ObjectMapper json() {
-        return JSON;
     }
 
     static String encode(String text) {

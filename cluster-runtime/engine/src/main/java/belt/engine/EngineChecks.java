@@ -1,8 +1,8 @@
 package belt.engine;
 
 import belt.core.BeltException;
+import belt.core.json.JsonObject;
 import belt.model.NodeCondition;
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -20,7 +20,7 @@ public final class EngineChecks {
 
     @FunctionalInterface
     interface Request {
-        JsonNode send() throws InterruptedException;
+        JsonObject send() throws InterruptedException;
     }
 
     private final EngineApi api;
@@ -38,10 +38,10 @@ public final class EngineChecks {
     }
 
     /// Sends the request that creates or starts a container.
-    JsonNode launch(boolean starts, Request request) throws InterruptedException {
+    JsonObject launch(boolean starts, Request request) throws InterruptedException {
         underWay.put(Thread.currentThread(), System.nanoTime());
         try {
-            JsonNode reply = request.send();
+            JsonObject reply = request.send();
             if (starts) {
                 started.incrementAndGet();
             }
@@ -59,18 +59,17 @@ public final class EngineChecks {
     }
 
     /// Unlike a ping, this makes the engine call containerd and run its runtime.
-    JsonNode readInfo() throws InterruptedException {
+    JsonObject readInfo() throws InterruptedException {
         answerMissing = true;
-        JsonNode info = api.get("/info");
+        JsonObject info = api.get("/info");
         answerMissing = false;
         // The engine answers without a program that it cannot run, and leaves out its version.
-        String versions =
-                info.at("/ContainerdCommit/ID").asText() + " " + info.at("/RuncCommit/ID").asText();
+        String versions = info.text("ContainerdCommit", "ID") + " " + info.text("RuncCommit", "ID");
         if (!versions.equals(runtime) && (!runtime.isEmpty() || versions.contains("N/A"))) {
             startDoubted.set(true);
         }
         runtime = versions;
-        String root = info.path("DockerRootDir").asText();
+        String root = info.text("DockerRootDir");
         dataRoot = root.isEmpty() ? null : Path.of(root);
         return info;
     }

@@ -3,12 +3,13 @@ package belt.engine;
 import belt.core.Backoff;
 import belt.core.BeltException;
 import belt.core.Loop;
-import com.fasterxml.jackson.databind.JsonNode;
+import belt.core.json.JsonObject;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
@@ -50,14 +51,8 @@ public final class EngineEvents implements AutoCloseable {
     }
 
     private static String path(String filter, String value) {
-        JsonNode filters =
-                EngineApi.json()
-                        .valueToTree(
-                                Map.of(
-                                        "type",
-                                        new String[] {"container"},
-                                        filter,
-                                        new String[] {value}));
+        JsonObject filters =
+                JsonObject.of(Map.of("type", List.of("container"), filter, List.of(value)));
         return "/events?filters=" + EngineApi.encode(filters.toString());
     }
 
@@ -94,13 +89,16 @@ public final class EngineEvents implements AutoCloseable {
             if (line.isBlank()) {
                 continue;
             }
-            JsonNode event = EngineApi.json().readTree(line);
-            JsonNode actor = event.path("Actor");
+            JsonObject event = JsonObject.parse(line);
+            JsonObject actor = event.object("Actor");
             listener.event(
                     new EngineEvent(
-                            actor.path("ID").asText(),
-                            event.path("Action").asText(),
-                            actor.path("Attributes").path("exitCode").asInt()));
+                            actor.text("ID"),
+                            event.text("Action"),
+                            Integer.parseInt(
+                                    actor.has("Attributes", "exitCode")
+                                            ? actor.plain("Attributes", "exitCode")
+                                            : "0")));
         }
     }
 

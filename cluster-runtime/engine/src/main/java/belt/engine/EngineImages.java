@@ -2,7 +2,7 @@ package belt.engine;
 
 import belt.core.BeltException;
 import belt.core.Secret;
-import com.fasterxml.jackson.databind.JsonNode;
+import belt.core.json.JsonObject;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -68,10 +68,10 @@ public final class EngineImages {
                         logins == null ? Map.of() : Map.of("X-Registry-Config", logins.reveal())),
                 step -> {
                     if (step.has("stream")) {
-                        output.accept(step.path("stream").asText());
+                        output.accept(step.text("stream"));
                     }
-                    if (step.path("aux").has("ID")) {
-                        ids.add(step.path("aux").path("ID").asText());
+                    if (step.has("aux", "ID")) {
+                        ids.add(step.text("aux", "ID"));
                     }
                 });
         if (ids.isEmpty()) {
@@ -95,7 +95,7 @@ public final class EngineImages {
                 api.upload("/images/load?quiet=1", archive, Map.of()),
                 step -> {
                     // The containerd store reports this as progress, and keeps the unusable image.
-                    String text = step.path("stream").asText();
+                    String text = step.text("stream");
                     if (text.startsWith("Error unpacking image")) {
                         throw new BeltException.OperationFailed(EngineProblem.FAILED, text.strip());
                     }
@@ -110,24 +110,24 @@ public final class EngineImages {
     }
 
     /// The failure that a line of a progress stream reports. The API has deprecated `error` in favor of `errorDetail`.
-    static Optional<String> findError(JsonNode step) {
-        JsonNode detail = step.path("errorDetail");
+    static Optional<String> findError(JsonObject step) {
+        JsonObject detail = step.object("errorDetail");
         return Stream.of(
-                        detail.path("message").asText(""),
-                        step.path("error").asText(""),
+                        detail.text("message"),
+                        step.text("error"),
                         detail.isEmpty() ? "" : detail.toString())
                 .filter(text -> !text.isEmpty())
                 .findFirst();
     }
 
-    private static void follow(EngineApi.Stream progress, Consumer<JsonNode> steps)
+    private static void follow(EngineApi.Stream progress, Consumer<JsonObject> steps)
             throws InterruptedException {
         try (progress) {
             var lines =
                     new BufferedReader(
                             new InputStreamReader(progress.body(), StandardCharsets.UTF_8));
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-                JsonNode step = EngineApi.json().readTree(line);
+                JsonObject step = line.isBlank() ? JsonObject.empty() : JsonObject.parse(line);
                 Optional<String> error = findError(step);
                 if (error.isPresent()) {
                     throw new BeltException.OperationFailed(EngineProblem.FAILED, error.get());
@@ -166,29 +166,26 @@ public final class EngineImages {
     /// All images, with the steps of builds.
     public List<Listed> list() throws InterruptedException {
         var all = new ArrayList<Listed>();
-        for (JsonNode each : api.get("/images/json?all=1")) {
+        for (JsonObject each : api.list("/images/json?all=1")) {
             all.add(
                     new Listed(
-                            each.path("Id").asText(),
-                            each.path("ParentId").asText(),
-                            names(each.path("RepoTags")),
-                            names(each.path("RepoDigests")),
-                            Instant.ofEpochSecond(each.path("Created").asLong())));
+                            each.text("Id"),
+                            each.text("ParentId"),
+                            names(each.texts("RepoTags")),
+                            names(each.texts("RepoDigests")),
+                            Instant.ofEpochSecond(each.number("Created"))));
         }
         return all;
     }
 
-    private static List<String> names(JsonNode list) {
-        var names = new ArrayList<String>();
-        list.forEach(each -> names.add(each.asText()));
-        names.removeIf(name -> name.startsWith("<none>"));
-        return names;
+    private static List<String> names(List<String> names) {
+        return names.stream().filter(name -> !name.startsWith("<none>")).toList();
     }
 
     /// The ids of the images of all containers, running or not.
     public Set<String> ofContainers() throws InterruptedException {
         var ids = new HashSet<String>();
-        api.get("/containers/json?all=1").forEach(each -> ids.add(each.path("ImageID").asText()));
+        api.list("/containers/json?all=1").forEach(each -> ids.add(each.text("ImageID")));
         return ids;
     }
 
@@ -214,10 +211,7 @@ public final class EngineImages {
 
     /// Whether the engine uses the containerd image store. There an image's id is the digest of its manifest instead of its configuration.
     public boolean usesContainerd() throws InterruptedException {
-        return api.get("/info")
-                .path("DriverStatus")
-                .toString()
-                .contains("io.containerd.snapshotter");
+        return api.get("/info").plain("DriverStatus").contains("io.containerd.snapshotter");
     }
 
     /// Whether a registry confirms that it has an image; false also if it refuses the request or does not answer.
@@ -242,20 +236,13 @@ public final class EngineImages {
 
     /// Where the engine keeps its data.
     public Path folder() throws InterruptedException {
-        return Path.of(api.get("/info").path("DockerRootDir").asText());
+        return Path.of(api.get("/info").text("DockerRootDir"));
     }
 
     /// The paths of an image's `VOLUME` instructions.
     ///
     /// @throws BeltException.NotFound if the engine does not have the image
     public List<String> volumes(String reference) throws InterruptedException {
-        return api
-                .get("/images/" + reference + "/json")
-                .path("Config")
-                .path("Volumes")
-                .properties()
-                .stream()
-                .map(Map.Entry::getKey)
-                .toList();
+        return api.get("/images/" + reference + "/json").object("Config", "Volumes").names();
     }
 }

@@ -1,9 +1,8 @@
 package belt.engine;
 
 import belt.core.BeltException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import belt.core.json.Json;
+import belt.core.json.JsonObject;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -12,7 +11,6 @@ import java.util.Optional;
 
 /// The networks of one engine. Calls behave like those of {@link DockerEngine}.
 public final class EngineNetworks {
-    private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
 
     private final EngineApi api;
 
@@ -25,28 +23,28 @@ public final class EngineNetworks {
     /// @return its id
     /// @throws BeltException.Conflict if the name is taken
     public String create(NewNetwork wanted) throws InterruptedException {
-        return api.post("/networks/create", body(wanted)).path("Id").asText();
+        return api.post("/networks/create", body(wanted)).text("Id");
     }
 
-    static ObjectNode body(NewNetwork wanted) {
-        ObjectNode body = NODES.objectNode();
-        body.put("Name", wanted.name());
-        body.put("CheckDuplicate", true);
-        body.put("Driver", wanted.driver());
-        body.put("Internal", wanted.internal());
-        body.put("EnableIPv6", wanted.ranges().stream().anyMatch(NewNetwork.Range::isIpv6));
+    static JsonObject body(NewNetwork wanted) {
+        JsonObject body = JsonObject.empty();
+        body.put(wanted.name(), "Name");
+        body.put(true, "CheckDuplicate");
+        body.put(wanted.driver(), "Driver");
+        body.put(wanted.internal(), "Internal");
+        body.put(wanted.ranges().stream().anyMatch(NewNetwork.Range::isIpv6), "EnableIPv6");
         if (!wanted.configFrom().isEmpty()) { // then the engine refuses everything else, labels too
-            body.putObject("ConfigFrom").put("Network", wanted.configFrom());
-            return body;
+            return body.put(wanted.configFrom(), "ConfigFrom", "Network");
         }
-        wanted.labels().forEach(body.putObject("Labels")::put);
-        wanted.options().forEach(body.putObject("Options")::put);
-        var ranges = body.putObject("IPAM").putArray("Config");
+        body.put(wanted.labels(), "Labels");
+        body.put(wanted.options(), "Options");
+        body.put(List.of(), "IPAM", "Config");
         for (NewNetwork.Range range : wanted.ranges()) {
-            var config = ranges.addObject().put("Subnet", range.subnet());
+            var config = JsonObject.empty().put(range.subnet(), "Subnet");
             if (!range.gateway().isEmpty()) {
-                config.put("Gateway", range.gateway());
+                config.put(range.gateway(), "Gateway");
             }
+            body.add(config, "IPAM", "Config");
         }
         return body;
     }
@@ -56,8 +54,8 @@ public final class EngineNetworks {
     /// @return the id of each
     public Map<String, String> byLabel(String label) throws InterruptedException {
         var found = new HashMap<String, String>();
-        for (JsonNode each : withLabel(label)) {
-            found.put(each.path("Labels").path(label).asText(), each.path("Id").asText());
+        for (JsonObject each : withLabel(label)) {
+            found.put(each.text("Labels", label), each.text("Id"));
         }
         return found;
     }
@@ -65,24 +63,26 @@ public final class EngineNetworks {
     /// The address ranges of the networks with a label, by their names.
     public Map<String, List<String>> rangesByLabel(String label) throws InterruptedException {
         var found = new HashMap<String, List<String>>();
-        for (JsonNode each : withLabel(label)) {
+        for (JsonObject each : withLabel(label)) {
             found.put(
-                    each.path("Name").asText(),
-                    each.path("IPAM").path("Config").findValuesAsText("Subnet"));
+                    each.text("Name"),
+                    each.objects("IPAM", "Config").stream()
+                            .map(range -> range.text("Subnet"))
+                            .filter(subnet -> !subnet.isEmpty())
+                            .toList());
         }
         return found;
     }
 
-    private JsonNode withLabel(String label) throws InterruptedException {
-        String filters =
-                EngineApi.json().valueToTree(Map.of("label", new String[] {label})).toString();
-        return api.get("/networks?filters=" + EngineApi.encode(filters));
+    private List<JsonObject> withLabel(String label) throws InterruptedException {
+        String filters = Json.compact(Map.of("label", List.of(label)));
+        return api.list("/networks?filters=" + EngineApi.encode(filters));
     }
 
     /// The id of the network with that name; empty if there is none.
     public Optional<String> find(String name) throws InterruptedException {
         try {
-            return Optional.of(api.get("/networks/" + EngineApi.encode(name)).path("Id").asText());
+            return Optional.of(api.get("/networks/" + EngineApi.encode(name)).text("Id"));
         } catch (BeltException.NotFound e) {
             return Optional.empty();
         }
@@ -92,7 +92,7 @@ public final class EngineNetworks {
     /// network is disabled.
     public Optional<Instant> findColdStart() throws InterruptedException {
         try {
-            return Optional.of(Instant.parse(api.get("/networks/bridge").path("Created").asText()));
+            return Optional.of(Instant.parse(api.get("/networks/bridge").text("Created")));
         } catch (BeltException.NotFound e) {
             return Optional.empty();
         }
@@ -100,11 +100,14 @@ public final class EngineNetworks {
 
     /// The address that `host-gateway` stands for by default: the gateway of the network `bridge`.
     public String hostGateway() throws InterruptedException {
-        JsonNode range = api.get("/networks/bridge").path("IPAM").path("Config").path(0);
+        JsonObject range =
+                api.get("/networks/bridge").objects("IPAM", "Config").stream()
+                        .findFirst()
+                        .orElseGet(JsonObject::empty);
         // Older engines omit the gateway until their first restart. It is the subnet's first host.
-        String subnet = range.path("Subnet").asText();
+        String subnet = range.text("Subnet");
         return range.has("Gateway")
-                ? range.path("Gateway").asText()
+                ? range.text("Gateway")
                 : subnet.replaceFirst("\\.0/\\d+$", ".1");
     }
 
@@ -122,35 +125,38 @@ public final class EngineNetworks {
     /// Connects a container to a network.
     public void connect(String container, NewContainer.Attachment attachment)
             throws InterruptedException {
-        ObjectNode body = NODES.objectNode();
-        body.put("Container", container);
-        body.set("EndpointConfig", endpoint(attachment));
+        JsonObject body = JsonObject.empty();
+        body.put(container, "Container");
+        body.put(endpoint(attachment), "EndpointConfig");
         api.post("/networks/" + attachment.network() + "/connect", body);
     }
 
     /// Replaces all networks of a stopped container, including those that no longer exist.
     public void reconnect(String container, List<NewContainer.Attachment> attachments)
             throws InterruptedException {
-        JsonNode connected =
-                api.get("/containers/" + container + "/json").at("/NetworkSettings/Networks");
-        for (var each : connected.properties()) {
+        JsonObject connected =
+                api.get("/containers/" + container + "/json").object("NetworkSettings", "Networks");
+        for (String network : connected.names()) {
             api.post(
-                    "/networks/" + EngineApi.encode(each.getKey()) + "/disconnect",
-                    NODES.objectNode().put("Container", container).put("Force", true));
+                    "/networks/" + EngineApi.encode(network) + "/disconnect",
+                    JsonObject.empty().put(container, "Container").put(true, "Force"));
         }
         for (NewContainer.Attachment each : attachments) {
             connect(container, each);
         }
     }
 
-    static ObjectNode endpoint(NewContainer.Attachment attachment) {
-        ObjectNode endpoint = NODES.objectNode();
+    static JsonObject endpoint(NewContainer.Attachment attachment) {
+        JsonObject endpoint = JsonObject.empty();
         if (!attachment.options().isEmpty()) {
-            attachment.options().forEach(endpoint.putObject("DriverOpts")::put);
+            endpoint.put(attachment.options(), "DriverOpts");
         }
-        ObjectNode ipam = endpoint.putObject("IPAMConfig");
+        endpoint.put(Map.of(), "IPAMConfig");
         for (String address : attachment.addresses()) {
-            ipam.put(address.indexOf(':') < 0 ? "IPv4Address" : "IPv6Address", address);
+            endpoint.put(
+                    address,
+                    "IPAMConfig",
+                    address.indexOf(':') < 0 ? "IPv4Address" : "IPv6Address");
         }
         return endpoint;
     }

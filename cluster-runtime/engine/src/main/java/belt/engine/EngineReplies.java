@@ -1,11 +1,11 @@
 package belt.engine;
 
+import belt.core.json.JsonObject;
 import belt.model.EngineDescription;
 import belt.model.GenericResource;
 import belt.model.Platform;
 import belt.model.Protocol;
 import belt.model.Resources;
-import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
@@ -23,121 +23,117 @@ final class EngineReplies {
 
     private EngineReplies() {}
 
-    static EngineFacts facts(JsonNode info, JsonNode version) {
+    static EngineFacts facts(JsonObject info, JsonObject version) {
         var labels = new HashMap<String, String>();
-        for (JsonNode label : info.path("Labels")) {
-            String text = label.asText();
+        for (String text : info.texts("Labels")) {
             int equals = text.indexOf('=');
             labels.put(
                     equals < 0 ? text : text.substring(0, equals),
                     equals < 0 ? "" : text.substring(equals + 1));
         }
         var plugins = new ArrayList<EngineDescription.Plugin>();
-        for (Map.Entry<String, JsonNode> type : info.path("Plugins").properties()) {
-            type.getValue()
-                    .forEach(name ->
-                            plugins.add(
-                                    new EngineDescription.Plugin(type.getKey(), name.asText())));
+        for (String type : info.object("Plugins").names()) {
+            info.texts("Plugins", type)
+                    .forEach(name -> plugins.add(new EngineDescription.Plugin(type, name)));
         }
         plugins.sort(
                 Comparator.comparing(EngineDescription.Plugin::type)
                         .thenComparing(EngineDescription.Plugin::name));
         return new EngineFacts(
-                info.path("Name").asText(),
-                new Platform(info.path("Architecture").asText(), info.path("OSType").asText()),
+                info.text("Name"),
+                new Platform(info.text("Architecture"), info.text("OSType")),
                 new Resources(
-                        info.path("NCPU").asLong() * 1_000_000_000L,
-                        info.path("MemTotal").asLong(),
+                        info.number("NCPU") * 1_000_000_000L,
+                        info.number("MemTotal"),
                         0,
-                        generic(info.path("GenericResources"))),
-                new EngineDescription(info.path("ServerVersion").asText(), labels, plugins),
-                version.path("ApiVersion").asText());
+                        generic(info.objects("GenericResources"))),
+                new EngineDescription(info.text("ServerVersion"), labels, plugins),
+                version.text("ApiVersion"));
     }
 
     /// From `node-generic-resources` in daemon.json: each kind is either counted or a list of names.
-    private static List<GenericResource> generic(JsonNode resources) {
+    private static List<GenericResource> generic(List<JsonObject> resources) {
         var generic = new ArrayList<GenericResource>();
-        for (JsonNode each : resources) {
-            JsonNode counted = each.path("DiscreteResourceSpec");
-            JsonNode named = each.path("NamedResourceSpec");
-            if (!counted.isMissingNode()) {
-                String kind = counted.path("Kind").asText();
-                generic.add(new GenericResource(kind, "", counted.path("Value").asLong()));
-            } else if (!named.isMissingNode()) {
-                String kind = named.path("Kind").asText();
-                generic.add(new GenericResource(kind, named.path("Value").asText(), 0));
+        for (JsonObject each : resources) {
+            JsonObject counted = each.object("DiscreteResourceSpec");
+            JsonObject named = each.object("NamedResourceSpec");
+            if (!counted.isEmpty()) {
+                String kind = counted.text("Kind");
+                generic.add(new GenericResource(kind, "", counted.number("Value")));
+            } else if (!named.isEmpty()) {
+                String kind = named.text("Kind");
+                generic.add(new GenericResource(kind, named.text("Value"), 0));
             }
         }
         return generic;
     }
 
-    static ContainerState container(JsonNode json) {
-        JsonNode state = json.path("State");
-        String name = json.path("Name").asText();
+    static ContainerState container(JsonObject json) {
+        JsonObject state = json.object("State");
+        String name = json.text("Name");
         return new ContainerState(
-                json.path("Id").asText(),
+                json.text("Id"),
                 name.startsWith("/") ? name.substring(1) : name,
-                state.path("Status").asText(),
-                state.path("Pid").asLong(),
-                state.path("ExitCode").asInt(),
+                state.text("Status"),
+                state.number("Pid"),
+                (int) state.number("ExitCode"),
                 error(state),
                 health(json),
-                lastCheck(state.path("Health").path("Log")),
-                json.path("Config").path("Tty").asBoolean(),
-                time(state.path("FinishedAt").asText()),
-                texts(json.path("Config").path("Labels")),
-                ports(json.path("NetworkSettings").path("Ports")),
-                time(state.path("StartedAt").asText()));
+                lastCheck(state.objects("Health", "Log")),
+                json.flag("Config", "Tty"),
+                time(state.text("FinishedAt")),
+                json.textMap("Config", "Labels"),
+                ports(json.object("NetworkSettings", "Ports")),
+                time(state.text("StartedAt")));
     }
 
-    static ContainerSetup setup(JsonNode json) {
+    static ContainerSetup setup(JsonObject json) {
         var binds = new ArrayList<ContainerSetup.Bind>();
-        for (JsonNode mount : json.path("Mounts")) {
-            if (mount.path("Type").asText().equals("bind")) {
+        for (JsonObject mount : json.objects("Mounts")) {
+            if (mount.text("Type").equals("bind")) {
                 binds.add(
                         new ContainerSetup.Bind(
-                                mount.path("Source").asText(),
-                                mount.path("Destination").asText(),
-                                !mount.path("RW").asBoolean()));
+                                mount.text("Source"),
+                                mount.text("Destination"),
+                                !mount.flag("RW")));
             }
         }
-        String policy = json.at("/HostConfig/RestartPolicy/Name").asText();
+        JsonObject networks = json.object("NetworkSettings", "Networks");
+        String policy = json.text("HostConfig", "RestartPolicy", "Name");
         return new ContainerSetup(
                 container(json),
                 !policy.isEmpty() && !policy.equals("no"),
-                time(json.at("/State/StartedAt").asText()),
+                time(json.text("State", "StartedAt")),
                 binds,
-                json.at("/NetworkSettings/Networks").findValuesAsText("IPv4Address"));
+                networks.names().stream()
+                        .map(name -> networks.text(name, "IPAMConfig", "IPv4Address"))
+                        .filter(address -> !address.isEmpty())
+                        .toList());
     }
 
-    private static String lastCheck(JsonNode log) {
-        return log.isEmpty() ? "" : log.get(log.size() - 1).path("Output").asText();
+    private static String lastCheck(List<JsonObject> log) {
+        return log.isEmpty() ? "" : log.getLast().text("Output");
     }
 
-    static Map<String, Map<String, String>> list(JsonNode json) {
+    static Map<String, Map<String, String>> list(List<JsonObject> json) {
         var found = new LinkedHashMap<String, Map<String, String>>();
-        json.forEach(each -> found.put(each.path("Id").asText(), texts(each.path("Labels"))));
+        json.forEach(each -> found.put(each.text("Id"), each.textMap("Labels")));
         return found;
     }
 
-    private static Map<String, String> texts(JsonNode object) {
-        var texts = new HashMap<String, String>();
-        object.properties().forEach(entry -> texts.put(entry.getKey(), entry.getValue().asText()));
-        return texts;
-    }
-
     /// `{"80/tcp":[{"HostIp":"0.0.0.0","HostPort":"32768"},{"HostIp":"::",…}]}`; null for ports that are only exposed.
-    private static List<ContainerState.OpenPort> ports(JsonNode ports) {
+    private static List<ContainerState.OpenPort> ports(JsonObject ports) {
         var found = new ArrayList<ContainerState.OpenPort>();
-        for (Map.Entry<String, JsonNode> entry : ports.properties()) {
-            String[] key = entry.getKey().split("/");
-            for (JsonNode binding : entry.getValue()) {
+        for (String port : ports.names()) {
+            String[] key = port.split("/");
+            for (JsonObject binding : ports.objects(port)) {
+                String published = binding.text("HostPort");
                 found.add(
                         new ContainerState.OpenPort(
                                 Integer.parseInt(key[0]),
                                 Protocol.valueOf(key[1].toUpperCase(Locale.ROOT)),
-                                binding.path("HostIp").asText(),
-                                binding.path("HostPort").asInt()));
+                                binding.text("HostIp"),
+                                published.isEmpty() ? 0 : Integer.parseInt(published)));
             }
         }
         return found;
@@ -153,22 +149,21 @@ final class EngineReplies {
         }
     }
 
-    private static String error(JsonNode state) {
-        String error = state.path("Error").asText();
-        return error.isEmpty() && state.path("OOMKilled").asBoolean() ? "out of memory" : error;
+    private static String error(JsonObject state) {
+        String error = state.text("Error");
+        return error.isEmpty() && state.flag("OOMKilled") ? "out of memory" : error;
     }
 
     /// The engine marks a container unhealthy when it pauses it, and keeps the mark until a check succeeds.
-    private static String health(JsonNode container) {
-        JsonNode health = container.path("State").path("Health");
-        String status = health.path("Status").asText();
-        int retries = container.path("Config").path("Healthcheck").path("Retries").asInt();
+    private static String health(JsonObject container) {
+        JsonObject health = container.object("State", "Health");
+        String status = health.text("Status");
+        int retries = (int) container.number("Config", "Healthcheck", "Retries");
         boolean failing =
-                health.path("FailingStreak").asInt(Integer.MAX_VALUE)
-                        >= (retries > 0 ? retries : DEFAULT_HEALTH_RETRIES);
-        return status.equals("unhealthy")
-                        && container.path("State").path("Running").asBoolean()
-                        && !failing
+                !health.has("FailingStreak")
+                        || health.number("FailingStreak")
+                                >= (retries > 0 ? retries : DEFAULT_HEALTH_RETRIES);
+        return status.equals("unhealthy") && container.flag("State", "Running") && !failing
                 ? ContainerState.HEALTH_UNKNOWN
                 : status;
     }

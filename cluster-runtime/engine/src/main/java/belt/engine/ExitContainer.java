@@ -1,8 +1,8 @@
 package belt.engine;
 
 import belt.core.BeltException;
+import belt.core.json.JsonObject;
 import belt.core.tar.TarOutput;
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -32,10 +32,10 @@ record ExitContainer(EngineApi api, String name, Map<String, Object> hostConfig)
     void create() throws InterruptedException {
         Map<String, Object> body =
                 Map.of("Image", name, "Cmd", List.of("/exit"), "HostConfig", hostConfig);
-        api.post("/containers/create?name=" + name, EngineApi.json().valueToTree(body));
+        api.post("/containers/create?name=" + name, JsonObject.of(body));
     }
 
-    JsonNode start() throws InterruptedException {
+    JsonObject start() throws InterruptedException {
         try {
             return api.post("/containers/" + name + "/start", null);
         } catch (BeltException.InvalidInput e) {
@@ -46,7 +46,7 @@ record ExitContainer(EngineApi api, String name, Map<String, Object> hostConfig)
     }
 
     int awaitExitCode() throws InterruptedException {
-        return api.post("/containers/" + name + "/wait", null).path("StatusCode").asInt();
+        return (int) api.post("/containers/" + name + "/wait", null).number("StatusCode");
     }
 
     /// Removes the container and the image, if they exist.

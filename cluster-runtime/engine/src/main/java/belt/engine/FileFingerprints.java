@@ -1,8 +1,8 @@
 package belt.engine;
 
 import belt.core.Sha256;
+import belt.core.json.JsonObject;
 import belt.model.ComposeContainer;
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -22,9 +22,9 @@ final class FileFingerprints {
     private FileFingerprints() {}
 
     /// By their paths in the container. A file that cannot be read is missing.
-    static Map<String, String> of(JsonNode container, List<ComposeContainer.Data> mounts) {
+    static Map<String, String> of(JsonObject container, List<ComposeContainer.Data> mounts) {
         var files = new TreeMap<String, Path>();
-        long pid = container.at("/State/Pid").asLong();
+        long pid = container.number("State", "Pid");
         if (pid > 0) {
             // Compose copies a secret into the container if it comes from a variable.
             secrets(Path.of("/proc/" + pid + "/root"))
@@ -40,7 +40,7 @@ final class FileFingerprints {
                     fingerprints.put(
                             target,
                             ComposeContainer.fingerprint(
-                                    container.path("Id").asText(),
+                                    container.text("Id"),
                                     // Files in /proc have no size, and may have no end.
                                     Files.size(file) == 0
                                             ? Sha256.ofText("")

@@ -1,26 +1,24 @@
 package belt.engine;
 
+import belt.core.json.JsonObject;
 import belt.model.ComposeContainer;
 import belt.model.ContainerSettings;
 import belt.model.Device;
 import belt.model.Healthcheck;
 import belt.model.PrivatePort;
 import belt.model.Protocol;
-import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.stream.Stream;
-import java.util.stream.StreamSupport;
+import java.util.Objects;
 
 /// Reads {@link ContainerSettings} and ports from the engine's description of a container.
 ///
 /// @param image the description of its image
 /// @param engine the answer to `GET /info`
-record InspectedSettings(JsonNode container, JsonNode image, JsonNode engine) {
+record InspectedSettings(JsonObject container, JsonObject image, JsonObject engine) {
     /// The members of `HostConfig` that no service can have, with their Compose keys.
     private static final Map<String, String> WITHOUT_EQUIVALENT =
             Map.of(
@@ -36,20 +34,19 @@ record InspectedSettings(JsonNode container, JsonNode image, JsonNode engine) {
     /// @param ignoredNetwork is not one of the project's
     List<ComposeContainer.Variable> settings(String project, String ignoredNetwork) {
         var settings = new ContainerSettings();
-        addConfig(settings, container.path("Config"));
-        addHostConfig(settings, container.path("HostConfig"));
+        addConfig(settings, container.object("Config"));
+        addHostConfig(settings, container.object("HostConfig"));
         settings.networks(
-                container.at("/NetworkSettings/Networks").properties().stream()
-                        .map(Map.Entry::getKey)
+                container.object("NetworkSettings", "Networks").names().stream()
                         .filter(name -> !name.equals(ignoredNetwork))
                         .toList(),
                 project);
         var ofImage = new ContainerSettings();
-        addConfig(ofImage, image.path("Config"));
+        addConfig(ofImage, image.object("Config"));
         return settings.values().entrySet().stream()
                 .map(each ->
                         ComposeContainer.Variable.of(
-                                container.path("Id").asText(),
+                                container.text("Id"),
                                 each.getKey() + "=" + each.getValue(),
                                 each.getValue().equals(ofImage.values().get(each.getKey()))
                                         || isEngineDefault(each.getKey(), each.getValue())))
@@ -58,142 +55,126 @@ record InspectedSettings(JsonNode container, JsonNode image, JsonNode engine) {
 
     /// The engine writes its own defaults into a container.
     private boolean isEngineDefault(String key, String value) {
-        JsonNode host = container.path("HostConfig");
+        JsonObject host = container.object("HostConfig");
         return switch (key) {
             case "hostname" ->
-                    container.path("Id").asText().startsWith(value)
-                            || host.path("NetworkMode").asText().matches("host|container:.*");
+                    container.text("Id").startsWith(value)
+                            || host.text("NetworkMode").matches("host|container:.*");
             case "ipc" -> value.equals("private") || value.equals("shareable");
-            case "runtime" -> value.equals(engine.path("DefaultRuntime").asText());
+            case "runtime" -> value.equals(engine.text("DefaultRuntime"));
             default ->
                     key.startsWith("logging.")
-                            && host.at("/LogConfig/Type").equals(engine.path("LoggingDriver"));
+                            && Objects.equals(
+                                    host.find("LogConfig", "Type"), engine.find("LoggingDriver"));
         };
     }
 
     /// The part that images have too.
-    private static void addConfig(ContainerSettings settings, JsonNode config) {
-        settings.entrypoint(texts(config.path("Entrypoint")));
-        settings.words("command", texts(config.path("Cmd")));
-        settings.text("user", config.path("User").asText(""));
-        settings.text("working_dir", config.path("WorkingDir").asText(""));
-        settings.text("hostname", config.path("Hostname").asText(""));
-        settings.text("domainname", config.path("Domainname").asText(""));
-        settings.text("stop_signal", config.path("StopSignal").asText(""));
-        settings.number(ContainerSettings.GRACE_PERIOD, config.path("StopTimeout").asLong());
-        settings.flag("tty", config.path("Tty").asBoolean());
-        settings.flag("stdin_open", config.path("OpenStdin").asBoolean());
-        settings.labels(entries(config.path("Labels")));
-        JsonNode check = config.path("Healthcheck");
+    private static void addConfig(ContainerSettings settings, JsonObject config) {
+        settings.entrypoint(config.texts("Entrypoint"));
+        settings.words("command", config.texts("Cmd"));
+        settings.text("user", config.text("User"));
+        settings.text("working_dir", config.text("WorkingDir"));
+        settings.text("hostname", config.text("Hostname"));
+        settings.text("domainname", config.text("Domainname"));
+        settings.text("stop_signal", config.text("StopSignal"));
+        settings.number(ContainerSettings.GRACE_PERIOD, config.number("StopTimeout"));
+        settings.flag("tty", config.flag("Tty"));
+        settings.flag("stdin_open", config.flag("OpenStdin"));
+        settings.labels(config.textMap("Labels"));
+        JsonObject check = config.object("Healthcheck");
         settings.healthcheck(
                 new Healthcheck(
-                        texts(check.path("Test")),
-                        Duration.ofNanos(check.path("Interval").asLong()),
-                        Duration.ofNanos(check.path("Timeout").asLong()),
-                        Duration.ofNanos(check.path("StartPeriod").asLong()),
+                        check.texts("Test"),
+                        check.duration("Interval"),
+                        check.duration("Timeout"),
+                        check.duration("StartPeriod"),
                         Duration.ZERO,
-                        check.path("Retries").asLong()));
+                        check.number("Retries")));
     }
 
-    private static void addHostConfig(ContainerSettings settings, JsonNode host) {
-        settings.flag("read_only", host.path("ReadonlyRootfs").asBoolean());
-        settings.flag("init", host.path("Init").asBoolean());
-        settings.flag("privileged", host.path("Privileged").asBoolean());
-        settings.text("pid", host.path("PidMode").asText(""));
-        settings.text("ipc", host.path("IpcMode").asText(""));
-        settings.text("runtime", host.path("Runtime").asText(""));
-        settings.number("oom_score_adj", host.path("OomScoreAdj").asLong());
-        settings.set("group_add", texts(host.path("GroupAdd")));
-        settings.capabilities(texts(host.path("CapAdd")), texts(host.path("CapDrop")));
-        settings.securityOptions(texts(host.path("SecurityOpt")));
-        settings.set("dns", texts(host.path("Dns")));
-        settings.set("dns_search", texts(host.path("DnsSearch")));
-        settings.set("dns_opt", texts(host.path("DnsOptions")));
-        settings.set("extra_hosts", texts(host.path("ExtraHosts")));
-        settings.entries("sysctls", entries(host.path("Sysctls")));
+    private static void addHostConfig(ContainerSettings settings, JsonObject host) {
+        settings.flag("read_only", host.flag("ReadonlyRootfs"));
+        settings.flag("init", host.flag("Init"));
+        settings.flag("privileged", host.flag("Privileged"));
+        settings.text("pid", host.text("PidMode"));
+        settings.text("ipc", host.text("IpcMode"));
+        settings.text("runtime", host.text("Runtime"));
+        settings.number("oom_score_adj", host.number("OomScoreAdj"));
+        settings.set("group_add", host.texts("GroupAdd"));
+        settings.capabilities(host.texts("CapAdd"), host.texts("CapDrop"));
+        settings.securityOptions(host.texts("SecurityOpt"));
+        settings.set("dns", host.texts("Dns"));
+        settings.set("dns_search", host.texts("DnsSearch"));
+        settings.set("dns_opt", host.texts("DnsOptions"));
+        settings.set("extra_hosts", host.texts("ExtraHosts"));
+        settings.entries("sysctls", host.textMap("Sysctls"));
         settings.set(
                 "ulimits",
-                elements(host.path("Ulimits"))
+                host.objects("Ulimits").stream()
                         .map(each ->
                                 "%s=%s:%s"
                                         .formatted(
-                                                each.path("Name").asText(),
-                                                each.path("Soft").asText(),
-                                                each.path("Hard").asText()))
+                                                each.text("Name"),
+                                                each.plain("Soft"),
+                                                each.plain("Hard")))
                         .toList());
         settings.devices(
-                elements(host.path("Devices"))
+                host.objects("Devices").stream()
                         .map(each ->
                                 new Device(
-                                        each.path("PathOnHost").asText(),
-                                        each.path("PathInContainer").asText(),
-                                        each.path("CgroupPermissions").asText()))
+                                        each.text("PathOnHost"),
+                                        each.text("PathInContainer"),
+                                        each.text("CgroupPermissions")))
                         .toList());
-        host.path("DeviceRequests")
-                .forEach(each ->
-                        settings.gpus(each.path("Count").asLong(), texts(each.path("DeviceIDs"))));
-        settings.sharedMemory(host.path("ShmSize").asLong());
-        entries(host.path("Tmpfs")).keySet().forEach(target -> settings.tmpfs(target, 0));
-        elements(host.path("Mounts"))
-                .filter(mount -> mount.path("Type").asText().equals("tmpfs"))
+        host.objects("DeviceRequests")
+                .forEach(each -> settings.gpus(each.number("Count"), each.texts("DeviceIDs")));
+        settings.sharedMemory(host.number("ShmSize"));
+        host.textMap("Tmpfs").keySet().forEach(target -> settings.tmpfs(target, 0));
+        host.objects("Mounts").stream()
+                .filter(mount -> mount.text("Type").equals("tmpfs"))
                 .forEach(mount ->
                         settings.tmpfs(
-                                mount.path("Target").asText(),
-                                mount.at("/TmpfsOptions/SizeBytes").asLong()));
-        settings.number("mem_limit", host.path("Memory").asLong());
-        settings.number("cpus", host.path("NanoCpus").asLong());
-        settings.number("pids_limit", Math.max(0, host.path("PidsLimit").asLong()));
-        settings.number("mem_reservation", host.path("MemoryReservation").asLong());
-        settings.text("logging.driver", host.at("/LogConfig/Type").asText(""));
-        settings.entries("logging.options", entries(host.at("/LogConfig/Config")));
-        settings.flag("network_mode", host.path("NetworkMode").asText().startsWith("container:"));
+                                mount.text("Target"), mount.number("TmpfsOptions", "SizeBytes")));
+        settings.number("mem_limit", host.number("Memory"));
+        settings.number("cpus", host.number("NanoCpus"));
+        settings.number("pids_limit", Math.max(0, host.number("PidsLimit")));
+        settings.number("mem_reservation", host.number("MemoryReservation"));
+        settings.text("logging.driver", host.text("LogConfig", "Type"));
+        settings.entries("logging.options", host.textMap("LogConfig", "Config"));
+        settings.flag("network_mode", host.text("NetworkMode").startsWith("container:"));
         settings.text(
                 ContainerSettings.RESTART,
-                switch (host.at("/RestartPolicy/Name").asText()) {
+                switch (host.text("RestartPolicy", "Name")) {
                     case "always", "unless-stopped" -> "always";
                     case "on-failure" -> "on-failure";
                     default -> "no";
                 });
-        WITHOUT_EQUIVALENT.forEach((member, key) ->
-                settings.flag(key, !host.path(member).asText("").matches("|0|false")));
+        WITHOUT_EQUIVALENT.forEach(
+                (member, key) -> settings.flag(key, !host.plain(member).matches("|0|false")));
     }
 
     /// Omits the bindings that a running container did not get, as on an internal network.
     List<ComposeContainer.Port> ports() {
         var ports = new ArrayList<ComposeContainer.Port>();
-        for (Map.Entry<String, JsonNode> each :
-                container.at("/HostConfig/PortBindings").properties()) {
-            if (container.at("/State/Status").asText().equals("running")
-                    && container.at("/NetworkSettings/Ports").path(each.getKey()).isEmpty()) {
+        JsonObject bindings = container.object("HostConfig", "PortBindings");
+        for (String port : bindings.names()) {
+            if (container.text("State", "Status").equals("running")
+                    && container.list("NetworkSettings", "Ports", port).isEmpty()) {
                 continue;
             }
-            String[] target = (each.getKey() + "/tcp").split("/", -1);
-            for (JsonNode binding : each.getValue()) {
+            String[] target = (port + "/tcp").split("/", -1);
+            for (JsonObject binding : bindings.objects(port)) {
                 // of a range, the first port
-                String published = binding.path("HostPort").asText().replaceFirst("-.*", "");
+                String published = binding.text("HostPort").replaceFirst("-.*", "");
                 ports.add(
                         new ComposeContainer.Port(
-                                PrivatePort.parseAddress(binding.path("HostIp").asText())
-                                        .orElse(""),
+                                PrivatePort.parseAddress(binding.text("HostIp")).orElse(""),
                                 published.isEmpty() ? 0 : Integer.parseInt(published),
                                 Integer.parseInt(target[0]),
                                 Protocol.valueOf(target[1].toUpperCase(Locale.ROOT))));
             }
         }
         return ports.stream().distinct().toList();
-    }
-
-    private static Stream<JsonNode> elements(JsonNode array) {
-        return StreamSupport.stream(array.spliterator(), false);
-    }
-
-    private static List<String> texts(JsonNode array) {
-        return elements(array).map(JsonNode::asText).toList();
-    }
-
-    private static Map<String, String> entries(JsonNode object) {
-        var entries = new HashMap<String, String>();
-        object.properties().forEach(each -> entries.put(each.getKey(), each.getValue().asText()));
-        return entries;
     }
 }

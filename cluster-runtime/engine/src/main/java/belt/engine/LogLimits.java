@@ -1,9 +1,9 @@
 package belt.engine;
 
+import belt.core.json.JsonObject;
 import belt.model.LogDriver;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -17,27 +17,26 @@ record LogLimits(Path config) {
     /// @param runningDefault the default driver of the running engine
     @Nullable LogDriver applyTo(@Nullable LogDriver requested, String runningDefault) {
         LogDriver own = requested == null ? new LogDriver("", Map.of()) : requested;
-        JsonNode settings = read();
+        JsonObject settings = read();
         String driver = own.name().isEmpty() ? runningDefault : own.name();
-        if (!driver.equals(settings.path("log-driver").asText("json-file"))
+        if (!driver.equals(settings.has("log-driver") ? settings.text("log-driver") : "json-file")
                 || own.options().containsKey("max-size")) {
             return requested;
         }
         var options = new HashMap<>(own.options());
         for (String key : List.of("max-size", "max-file")) {
-            JsonNode value = settings.path("log-opts").path(key);
-            if (value.isTextual()) {
-                options.putIfAbsent(key, value.asText());
+            if (settings.find("log-opts", key) instanceof String value) {
+                options.putIfAbsent(key, value);
             }
         }
         return options.containsKey("max-size") ? new LogDriver(driver, options) : requested;
     }
 
-    private JsonNode read() {
+    private JsonObject read() {
         try {
-            return EngineApi.json().readTree(config.toFile());
+            return JsonObject.parse(Files.readAllBytes(config));
         } catch (IOException _) {
-            return MissingNode.getInstance(); // the engine's own defaults apply
+            return JsonObject.empty(); // the engine's own defaults apply
         }
     }
 }

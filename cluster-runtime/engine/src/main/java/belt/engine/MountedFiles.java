@@ -1,11 +1,11 @@
 package belt.engine;
 
 import belt.core.BeltException;
+import belt.core.json.JsonObject;
 import belt.core.tar.TarEntry;
 import belt.core.tar.TarInput;
 import belt.core.tar.TarOutput;
 import belt.model.ProjectMount;
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -43,12 +43,12 @@ public final class MountedFiles {
     /// The IDs of the running and paused containers.
     public List<String> running() throws InterruptedException {
         var ids = new ArrayList<String>();
-        api.get("/containers/json").forEach(each -> ids.add(each.path("Id").asText()));
+        api.list("/containers/json").forEach(each -> ids.add(each.text("Id")));
         return ids;
     }
 
     public Optional<Container> find(String id) throws IOException, InterruptedException {
-        JsonNode json;
+        JsonObject json;
         try {
             json = api.get("/containers/" + EngineApi.encode(id) + "/json");
         } catch (BeltException.NotFound _) {
@@ -56,21 +56,21 @@ public final class MountedFiles {
         }
         var files = new ArrayList<FileMount>();
         var targets = new ArrayList<String>();
-        for (JsonNode mount : json.path("Mounts")) {
-            String target = mount.path("Destination").asText();
-            Path root = Path.of(mount.path("Source").asText());
+        for (JsonObject mount : json.objects("Mounts")) {
+            String target = mount.text("Destination");
+            Path root = Path.of(mount.text("Source"));
             Path file = root.resolve(subpath(json, target));
             targets.add(target);
-            if (mount.path("RW").asBoolean() && Files.isRegularFile(file) && staysInVolume(file)) {
+            if (mount.flag("RW") && Files.isRegularFile(file) && staysInVolume(file)) {
                 files.add(new FileMount(file.toRealPath(), target));
             }
         }
         return Optional.of(
                 new Container(
-                        json.at("/State/Status").asText().equals("exited"),
-                        time(json.path("Created")),
-                        time(json.at("/State/StartedAt")),
-                        time(json.at("/State/FinishedAt")),
+                        json.text("State", "Status").equals("exited"),
+                        time(json.text("Created")),
+                        time(json.text("State", "StartedAt")),
+                        time(json.text("State", "FinishedAt")),
                         files,
                         targets));
     }
@@ -94,14 +94,14 @@ public final class MountedFiles {
         return true;
     }
 
-    private static Instant time(JsonNode text) {
-        return text.asText().isEmpty() ? Instant.EPOCH : Instant.parse(text.asText());
+    private static Instant time(String text) {
+        return text.isEmpty() ? Instant.EPOCH : Instant.parse(text);
     }
 
-    private static String subpath(JsonNode container, String target) {
-        for (JsonNode mount : container.at("/HostConfig/Mounts")) {
-            if (Path.of(mount.path("Target").asText()).normalize().equals(Path.of(target))) {
-                return mount.at("/VolumeOptions/Subpath").asText();
+    private static String subpath(JsonObject container, String target) {
+        for (JsonObject mount : container.objects("HostConfig", "Mounts")) {
+            if (Path.of(mount.text("Target")).normalize().equals(Path.of(target))) {
+                return mount.text("VolumeOptions", "Subpath");
             }
         }
         return "";

@@ -1,7 +1,7 @@
 package belt.engine;
 
 import belt.core.BeltException;
-import com.fasterxml.jackson.databind.JsonNode;
+import belt.core.json.JsonObject;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -52,18 +52,17 @@ public final class ReservedNames {
                 reply.body().transferTo(OutputStream.nullOutputStream());
             }
         }
-        JsonNode body =
-                EngineApi.json()
-                        .valueToTree(
-                                Map.of(
-                                        "Image",
-                                        IMAGE,
-                                        "Cmd",
-                                        List.of("belt help adoption"),
-                                        "Labels",
-                                        Map.of(LABEL, project, NAME_LABEL, name),
-                                        "HostConfig",
-                                        Map.of("NetworkMode", "none")));
+        JsonObject body =
+                JsonObject.of(
+                        Map.of(
+                                "Image",
+                                IMAGE,
+                                "Cmd",
+                                List.of("belt help adoption"),
+                                "Labels",
+                                Map.of(LABEL, project, NAME_LABEL, name),
+                                "HostConfig",
+                                Map.of("NetworkMode", "none")));
         try {
             api.post("/containers/create?name=" + EngineApi.encode(name), body);
         } catch (BeltException.Conflict _) {

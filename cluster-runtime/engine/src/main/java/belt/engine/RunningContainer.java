@@ -1,9 +1,9 @@
 package belt.engine;
 
+import belt.core.json.JsonObject;
 import belt.model.PortHolder;
 import belt.model.PrivatePort;
 import belt.model.Protocol;
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -16,26 +16,25 @@ public record RunningContainer(
         String id, String name, String project, boolean task, List<PortHolder> ports) {
 
     /// @param json an element of `GET /containers/json`
-    static RunningContainer of(JsonNode json) {
-        String name = json.at("/Names/0").asText().replaceFirst("^/", "");
-        JsonNode labels = json.path("Labels");
-        String project = labels.path("com.docker.compose.project").asText();
+    static RunningContainer of(JsonObject json) {
+        String name = json.texts("Names").stream().findFirst().orElse("").replaceFirst("^/", "");
+        JsonObject labels = json.object("Labels");
+        String project = labels.text("com.docker.compose.project");
         var ports = new ArrayList<PortHolder>();
-        for (JsonNode port : json.path("Ports")) {
-            if (port.path("PublicPort").asInt() > 0) {
+        for (JsonObject port : json.objects("Ports")) {
+            if ((int) port.number("PublicPort") > 0) {
                 ports.add(
                         new PortHolder(
-                                PrivatePort.parseAddress(port.path("IP").asText()).orElse(""),
-                                port.path("PublicPort").asInt(),
-                                Protocol.valueOf(
-                                        port.path("Type").asText().toUpperCase(Locale.ROOT)),
+                                PrivatePort.parseAddress(port.text("IP")).orElse(""),
+                                (int) port.number("PublicPort"),
+                                Protocol.valueOf(port.text("Type").toUpperCase(Locale.ROOT)),
                                 name,
                                 project,
                                 ""));
             }
         }
         return new RunningContainer(
-                json.path("Id").asText(),
+                json.text("Id"),
                 name,
                 project,
                 labels.has("com.docker.swarm.task.id"),

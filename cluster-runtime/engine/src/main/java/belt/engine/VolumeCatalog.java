@@ -2,10 +2,11 @@ package belt.engine;
 
 import belt.core.BeltException;
 import belt.core.StackLabel;
+import belt.core.json.Json;
+import belt.core.json.JsonObject;
 import belt.model.ServiceName;
 import belt.model.VolumeMarker;
 import belt.model.VolumeWriter;
-import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -15,7 +16,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 
 /// The volumes of one engine.
 public final class VolumeCatalog {
@@ -36,12 +36,12 @@ public final class VolumeCatalog {
 
     /// The directory in which the engine keeps its data.
     public Path dataRoot() throws InterruptedException {
-        return Path.of(get("/info").path("DockerRootDir").asText());
+        return Path.of(get("/info").text("DockerRootDir"));
     }
 
     public List<EngineVolume> list() throws InterruptedException {
         var volumes = new ArrayList<EngineVolume>();
-        get("/volumes").path("Volumes").forEach(each -> volumes.add(volume(each)));
+        get("/volumes").objects("Volumes").forEach(each -> volumes.add(volume(each)));
         return volumes;
     }
 
@@ -56,42 +56,38 @@ public final class VolumeCatalog {
     /// Creates a volume of the driver `local`, or returns the existing volume with that name.
     public EngineVolume create(String name, Map<String, String> labels, Map<String, String> options)
             throws InterruptedException {
-        JsonNode body =
-                EngineApi.json()
-                        .valueToTree(Map.of("Name", name, "Labels", labels, "DriverOpts", options));
+        JsonObject body =
+                JsonObject.of(Map.of("Name", name, "Labels", labels, "DriverOpts", options));
         return volume(api.within(TIMEOUT, () -> api.post("/volumes/create", body)));
     }
 
     /// The names of the volumes that running, paused or restarting containers mount.
     public Set<String> mounted() throws InterruptedException {
         var names = new HashSet<String>();
-        for (JsonNode container : get("/containers/json")) {
-            container.path("Mounts").forEach(mount -> names.add(mount.path("Name").asText()));
+        for (JsonObject container : list("/containers/json")) {
+            container.objects("Mounts").forEach(mount -> names.add(mount.text("Name")));
         }
         return names;
     }
 
     /// The writable mounts of running, paused and restarting containers.
     public List<VolumeWriter> writers() throws InterruptedException {
-        return writers(get("/containers/json"));
+        return writers(list("/containers/json"));
     }
 
     /// The writable mounts of the tasks' containers, including the stopped ones.
     public List<VolumeWriter> taskWriters() throws InterruptedException {
-        return writers(get("/containers/json?all=1")).stream().filter(VolumeWriter::task).toList();
+        return writers(list("/containers/json?all=1")).stream().filter(VolumeWriter::task).toList();
     }
 
-    private static List<VolumeWriter> writers(JsonNode containers) {
+    private static List<VolumeWriter> writers(List<JsonObject> containers) {
         var writers = new ArrayList<VolumeWriter>();
-        for (JsonNode container : containers) {
-            for (JsonNode mount : container.path("Mounts")) {
-                String source =
-                        mount.path(mount.path("Type").asText().equals("bind") ? "Source" : "Name")
-                                .asText();
-                if ((mount.path("RW").asBoolean()
-                                || VolumeMarker.marksWriter(mount.path("Destination").asText()))
+        for (JsonObject container : containers) {
+            for (JsonObject mount : container.objects("Mounts")) {
+                String source = mount.text(mount.text("Type").equals("bind") ? "Source" : "Name");
+                if ((mount.flag("RW") || VolumeMarker.marksWriter(mount.text("Destination")))
                         && !source.isEmpty()
-                        && !NAME_FILES.contains(mount.path("Destination").asText())) {
+                        && !NAME_FILES.contains(mount.text("Destination"))) {
                     writers.add(writer(source, container));
                 }
             }
@@ -99,27 +95,27 @@ public final class VolumeCatalog {
         return writers;
     }
 
-    private static VolumeWriter writer(String source, JsonNode container) {
-        String name = container.path("Id").asText();
-        for (JsonNode each : container.path("Names")) {
+    private static VolumeWriter writer(String source, JsonObject container) {
+        String name = container.text("Id");
+        for (String each : container.texts("Names")) {
             // Links add names such as /web/db.
-            if (each.asText().lastIndexOf('/') == 0) {
-                name = each.asText().substring(1);
+            if (each.lastIndexOf('/') == 0) {
+                name = each.substring(1);
             }
         }
-        JsonNode labels = container.path("Labels");
+        JsonObject labels = container.object("Labels");
         // Labels alone do not identify a task: an image that was committed from one passes them on.
-        String taskName = labels.path("com.docker.swarm.task.name").asText();
+        String taskName = labels.text("com.docker.swarm.task.name");
         if (name.equals(taskName) || TaskNames.findOwner(name, taskName).isPresent()) {
             return new VolumeWriter(
                     source,
                     name,
                     true,
-                    labels.path("com.docker.swarm.service.name").asText(),
-                    labels.path(StackLabel.NAME).asText());
+                    labels.text("com.docker.swarm.service.name"),
+                    labels.text(StackLabel.NAME));
         }
-        String project = labels.path("com.docker.compose.project").asText();
-        String key = labels.path("com.docker.compose.service").asText();
+        String project = labels.text("com.docker.compose.project");
+        String key = labels.text("com.docker.compose.service");
         return new VolumeWriter(
                 source,
                 name,
@@ -137,15 +133,15 @@ public final class VolumeCatalog {
     public Mounts mounts() throws InterruptedException {
         var binds = new HashSet<String>();
         var taskVolumes = new HashSet<String>();
-        for (JsonNode container : get("/containers/json?all=1")) {
-            for (JsonNode mount : container.path("Mounts")) {
-                if (mount.path("Type").asText().equals("bind") && mount.path("RW").asBoolean()) {
-                    if (!NAME_FILES.contains(mount.path("Destination").asText())) {
-                        binds.add(mount.path("Source").asText());
+        for (JsonObject container : list("/containers/json?all=1")) {
+            for (JsonObject mount : container.objects("Mounts")) {
+                if (mount.text("Type").equals("bind") && mount.flag("RW")) {
+                    if (!NAME_FILES.contains(mount.text("Destination"))) {
+                        binds.add(mount.text("Source"));
                     }
                 } else if (mount.has("Name")
-                        && container.path("Labels").has("com.docker.swarm.task.id")) {
-                    taskVolumes.add(mount.path("Name").asText());
+                        && container.has("Labels", "com.docker.swarm.task.id")) {
+                    taskVolumes.add(mount.text("Name"));
                 }
             }
         }
@@ -155,8 +151,8 @@ public final class VolumeCatalog {
     /// The node paths that containers mount, including the stopped ones.
     public Set<String> bindSources() throws InterruptedException {
         var sources = new HashSet<String>();
-        for (JsonNode container : get("/containers/json?all=1")) {
-            container.path("Mounts").forEach(mount -> sources.add(mount.path("Source").asText()));
+        for (JsonObject container : list("/containers/json?all=1")) {
+            container.objects("Mounts").forEach(mount -> sources.add(mount.text("Source")));
         }
         return sources;
     }
@@ -187,37 +183,34 @@ public final class VolumeCatalog {
     private void removeTaskContainers(String name, Predicate<String> state)
             throws InterruptedException {
         String filters =
-                EngineApi.json()
-                        .valueToTree(
-                                Map.of(
-                                        "volume",
-                                        List.of(name),
-                                        "label",
-                                        List.of("com.docker.swarm.task.id")))
-                        .toString();
-        for (JsonNode container :
-                get("/containers/json?all=1&filters=" + EngineApi.encode(filters))) {
-            if (state.test(container.path("State").asText())) {
-                api.delete("/containers/" + container.path("Id").asText() + "?v=1");
+                Json.compact(
+                        Map.of(
+                                "volume",
+                                List.of(name),
+                                "label",
+                                List.of("com.docker.swarm.task.id")));
+        for (JsonObject container :
+                list("/containers/json?all=1&filters=" + EngineApi.encode(filters))) {
+            if (state.test(container.text("State"))) {
+                api.delete("/containers/" + container.text("Id") + "?v=1");
             }
         }
     }
 
-    private JsonNode get(String path) throws InterruptedException {
+    private JsonObject get(String path) throws InterruptedException {
         return api.within(TIMEOUT, () -> api.get(path));
     }
 
-    private static EngineVolume volume(JsonNode json) {
-        return new EngineVolume(
-                json.path("Name").asText(),
-                json.path("Driver").asText(),
-                Path.of(json.path("Mountpoint").asText()),
-                texts(json.path("Labels")),
-                texts(json.path("Options")));
+    private List<JsonObject> list(String path) throws InterruptedException {
+        return api.within(TIMEOUT, () -> api.list(path));
     }
 
-    private static Map<String, String> texts(JsonNode json) {
-        return json.properties().stream()
-                .collect(Collectors.toMap(Map.Entry::getKey, each -> each.getValue().asText()));
+    private static EngineVolume volume(JsonObject json) {
+        return new EngineVolume(
+                json.text("Name"),
+                json.text("Driver"),
+                Path.of(json.text("Mountpoint")),
+                json.textMap("Labels"),
+                json.textMap("Options"));
     }
 }

@@ -2,6 +2,8 @@ package belt.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import belt.core.json.JsonObject;
+import belt.core.json.JsonReader;
 import belt.model.ContainerSpec;
 import belt.model.Healthcheck;
 import belt.model.LogDriver;
@@ -11,9 +13,6 @@ import belt.model.Privileges;
 import belt.model.Protocol;
 import belt.model.PublishMode;
 import belt.model.Resources;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -21,12 +20,8 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 class ContainerBodyTest {
-    private static JsonNode json(String text) {
-        try {
-            return new ObjectMapper().readTree(text.replace('\'', '"'));
-        } catch (JsonProcessingException e) {
-            throw new AssertionError(e);
-        }
+    private static @Nullable Object json(String text) {
+        return JsonReader.parse(text.replace('\'', '"'));
     }
 
     private static ContainerSpec spec(
@@ -49,7 +44,7 @@ class ContainerBodyTest {
                 .build();
     }
 
-    private static JsonNode body(ContainerSpec spec, NewContainer.Binding... ports) {
+    private static JsonObject body(ContainerSpec spec, NewContainer.Binding... ports) {
         return asSent(
                 new NewContainer(
                         "web.1.x",
@@ -61,13 +56,15 @@ class ContainerBodyTest {
                         ""));
     }
 
-    private static JsonNode asSent(NewContainer wanted) {
-        return json(ContainerBody.of(wanted).toString());
+    private static JsonObject asSent(NewContainer wanted) {
+        return JsonObject.of(JsonReader.of(ContainerBody.of(wanted).bytes()).object());
     }
 
     @Test
     void leavesOutWhatWasNotSaid() {
-        assertThat(body(spec(List.of(), List.of(), List.of(), null, List.of(), List.of())))
+        assertThat(
+                        body(spec(List.of(), List.of(), List.of(), null, List.of(), List.of()))
+                                .members())
                 .isEqualTo(
                         json(
                                 "{'Image':'busybox','StopSignal':'SIGINT','Labels':{'a':'b'},"
@@ -76,15 +73,15 @@ class ContainerBodyTest {
 
     @Test
     void aCommandReplacesTheEntrypointAndArgumentsTheCommand() {
-        JsonNode both =
+        JsonObject both =
                 body(spec(List.of("sh"), List.of("-c"), List.of(), null, List.of(), List.of()));
-        assertThat(both.get("Entrypoint")).isEqualTo(json("['sh']"));
-        assertThat(both.get("Cmd")).isEqualTo(json("['-c']"));
+        assertThat(both.find("Entrypoint")).isEqualTo(json("['sh']"));
+        assertThat(both.find("Cmd")).isEqualTo(json("['-c']"));
     }
 
     @Test
     void turnsHostsAndUlimitsRound() {
-        JsonNode host =
+        JsonObject host =
                 body(spec(
                                 List.of(),
                                 List.of(),
@@ -92,8 +89,8 @@ class ContainerBodyTest {
                                 null,
                                 List.of("10.0.0.1 db other"),
                                 List.of("nofile=10:20")))
-                        .get("HostConfig");
-        assertThat(host)
+                        .object("HostConfig");
+        assertThat(host.members())
                 .isEqualTo(
                         json(
                                 "{'ExtraHosts':['db:10.0.0.1'],"
@@ -115,10 +112,10 @@ class ContainerBodyTest {
                         false,
                         new Mount.VolumeOptions(true, Map.of(), "nfs", Map.of("o", "x"), ""),
                         null);
-        JsonNode host =
+        JsonObject host =
                 body(spec(List.of(), List.of(), List.of(bind, volume), null, List.of(), List.of()))
-                        .get("HostConfig");
-        assertThat(host.get("Mounts"))
+                        .object("HostConfig");
+        assertThat(host.find("Mounts"))
                 .isEqualTo(
                         json(
                                 "[{'Type':'bind','Source':'/a','Target':'/b','ReadOnly':true,"
@@ -150,7 +147,9 @@ class ContainerBodyTest {
                                         null,
                                         List.of(),
                                         List.of()))
-                                .at("/HostConfig/Mounts/0/VolumeOptions"))
+                                .objects("HostConfig", "Mounts")
+                                .getFirst()
+                                .find("VolumeOptions"))
                 .isEqualTo(
                         json(
                                 "{'DriverConfig':{'Options':"
@@ -159,7 +158,7 @@ class ContainerBodyTest {
 
     @Test
     void keepsTheOptionsOfALogDriverWithoutAName() {
-        JsonNode body =
+        JsonObject body =
                 asSent(
                         new NewContainer(
                                 "x",
@@ -169,7 +168,7 @@ class ContainerBodyTest {
                                 new LogDriver("", Map.of("max-size", "10m")),
                                 List.of(),
                                 ""));
-        assertThat(body.at("/HostConfig/LogConfig"))
+        assertThat(body.find("HostConfig", "LogConfig"))
                 .isEqualTo(json("{'Config':{'max-size':'10m'}}"));
     }
 
@@ -179,7 +178,7 @@ class ContainerBodyTest {
         var tmpfs = new Mount("tmpfs", "", "/t", true, "", "", false, false, null, flags);
         assertThat(
                         body(spec(List.of(), List.of(), List.of(tmpfs), null, List.of(), List.of()))
-                                .get("HostConfig"))
+                                .find("HostConfig"))
                 .isEqualTo(json("{'Tmpfs':{'/t':'ro,mode=700,size=1048576,exec,uid=1000'}}"));
     }
 
@@ -187,13 +186,13 @@ class ContainerBodyTest {
     void bindsPortsAndLetsTheEngineChooseWhereNoneIsGiven() {
         var ingress = new PortConfig("", Protocol.TCP, 80, 0, PublishMode.INGRESS);
         var host = new PortConfig("", Protocol.UDP, 53, 5353, PublishMode.HOST);
-        JsonNode body =
+        JsonObject body =
                 body(
                         spec(List.of(), List.of(), List.of(), null, List.of(), List.of()),
                         new NewContainer.Binding(ingress, "10.0.0.5"),
                         new NewContainer.Binding(host, ""));
-        assertThat(body.get("ExposedPorts")).isEqualTo(json("{'80/tcp':{},'53/udp':{}}"));
-        assertThat(body.get("HostConfig").get("PortBindings"))
+        assertThat(body.find("ExposedPorts")).isEqualTo(json("{'80/tcp':{},'53/udp':{}}"));
+        assertThat(body.find("HostConfig", "PortBindings"))
                 .isEqualTo(
                         json(
                                 "{'80/tcp':[{'HostIp':'10.0.0.5','HostPort':''}],"
@@ -210,7 +209,7 @@ class ContainerBodyTest {
                         Duration.ZERO,
                         Duration.ZERO,
                         3);
-        JsonNode body =
+        JsonObject body =
                 asSent(
                         new NewContainer(
                                 "x",
@@ -220,9 +219,9 @@ class ContainerBodyTest {
                                 new LogDriver("json-file", Map.of("max-size", "1m")),
                                 List.of(),
                                 "host"));
-        assertThat(body.get("Healthcheck"))
+        assertThat(body.find("Healthcheck"))
                 .isEqualTo(json("{'Test':['CMD','true'],'Interval':1000000000,'Retries':3}"));
-        assertThat(body.get("HostConfig"))
+        assertThat(body.find("HostConfig"))
                 .isEqualTo(
                         json(
                                 "{'NetworkMode':'host','Memory':1048576,'NanoCpus':500000000,"

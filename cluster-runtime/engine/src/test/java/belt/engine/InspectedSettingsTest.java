@@ -2,6 +2,7 @@ package belt.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import belt.core.json.JsonObject;
 import belt.model.ComposeContainer;
 import belt.model.ContainerSettings;
 import belt.model.NetworkAttachmentConfig;
@@ -35,15 +36,11 @@ class InspectedSettingsTest {
     private static ComposeContainer inspect(String user, String hostConfig) throws IOException {
         var inspected =
                 new InspectedSettings(
-                        EngineApi.json()
-                                .readTree(
-                                        CONTAINER
-                                                .replace("USER", user)
-                                                .replace("MORE", hostConfig)),
-                        EngineApi.json().readTree(IMAGE),
-                        EngineApi.json()
-                                .readTree(
-                                        "{\"DefaultRuntime\": \"runc\", \"LoggingDriver\": \"json-file\"}"));
+                        JsonObject.parse(
+                                CONTAINER.replace("USER", user).replace("MORE", hostConfig)),
+                        JsonObject.parse(IMAGE),
+                        JsonObject.parse(
+                                "{\"DefaultRuntime\": \"runc\", \"LoggingDriver\": \"json-file\"}"));
         return new ComposeContainer(
                 "0123456789abcdef",
                 "shop-web-1",

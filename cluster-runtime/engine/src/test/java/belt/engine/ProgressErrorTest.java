@@ -2,13 +2,14 @@ package belt.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import belt.core.json.JsonObject;
 import java.io.IOException;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class ProgressErrorTest {
     private static Optional<String> error(String line) throws IOException {
-        return EngineImages.findError(EngineApi.json().readTree(line.replace('\'', '"')));
+        return EngineImages.findError(JsonObject.parse(line.replace('\'', '"')));
     }
 
     @Test

@@ -1,7 +1,7 @@
 package belt.cluster;
 
 import belt.cluster.SequenceMachine.Container;
-import com.fasterxml.jackson.databind.JsonNode;
+import belt.core.json.Json;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -76,10 +76,12 @@ record SequenceFacts(
                         : identity);
         facts.put(
                 "state", container.text("/State/Status") + " " + container.text("/State/ExitCode"));
-        facts.put("command", container.text("/Path") + " " + container.details().path("Args"));
+        facts.put(
+                "command",
+                container.text("/Path") + " " + Json.compact(container.details().list("Args")));
         facts.put("directory", container.text("/Config/WorkingDir"));
-        for (JsonNode variable : container.details().at("/Config/Env")) {
-            String[] parts = variable.asText().split("=", 2);
+        for (String variable : container.details().texts("Config", "Env")) {
+            String[] parts = variable.split("=", 2);
             facts.put("env " + parts[0], parts[1]);
         }
         return facts;

@@ -2,8 +2,8 @@ package belt.cluster;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import belt.core.json.JsonObject;
+import belt.core.json.JsonReader;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Proxy;
@@ -20,13 +20,12 @@ import java.util.Optional;
 
 /// Direct access to a machine that `functions.sh` has registered. Neither of the compared tools is involved.
 record SequenceMachine(Path work, String name) {
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final int TIMEOUT_MILLIS = 2_000;
 
     /// @param details the result of inspecting the container
-    record Container(SequenceMachine machine, JsonNode details) {
+    record Container(SequenceMachine machine, JsonObject details) {
         String text(String pointer) {
-            return details.at(pointer).asText();
+            return details.plain(pointer.substring(1).split("/"));
         }
 
         String service() {
@@ -72,8 +71,11 @@ record SequenceMachine(Path work, String name) {
     List<Container> containers(int seed) throws IOException {
         String filter = URLEncoder.encode("{\"label\":[\"test.seed=" + seed + "\"]}", UTF_8);
         var containers = new ArrayList<Container>();
-        for (JsonNode summary : get("/containers/json?all=1&filters=" + filter)) {
-            JsonNode details = get("/containers/" + summary.path("Id").asText() + "/json");
+        for (JsonObject summary :
+                JsonObject.objectsIn(
+                        JsonReader.parse(get("/containers/json?all=1&filters=" + filter)))) {
+            JsonObject details =
+                    JsonObject.parse(get("/containers/" + summary.text("Id") + "/json"));
             if (details.has("State")) {
                 containers.add(new Container(this, details));
             }
@@ -95,12 +97,12 @@ record SequenceMachine(Path work, String name) {
         }
     }
 
-    private JsonNode get(String path) throws IOException {
+    private String get(String path) throws IOException {
         Path behindBelt = root().resolve("run/belt/engine.sock");
         Path socket = Files.exists(behindBelt) ? behindBelt : root().resolve("run/docker.sock");
         try (SocketChannel channel = SocketChannel.open(UnixDomainSocketAddress.of(socket))) {
             Channels.newOutputStream(channel).write(request(path));
-            return JSON.readTree(body(Channels.newInputStream(channel).readAllBytes()));
+            return body(Channels.newInputStream(channel).readAllBytes());
         }
     }
 

@@ -1,37 +1,74 @@
 package belt.core.json;
 
-import java.util.Iterator;
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonFactoryBuilder;
+import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.core.PrettyPrinter;
+import com.fasterxml.jackson.core.SerializableString;
+import com.fasterxml.jackson.core.StreamWriteConstraints;
+import com.fasterxml.jackson.core.io.CharacterEscapes;
+import com.fasterxml.jackson.core.json.JsonWriteFeature;
+import com.fasterxml.jackson.core.util.DefaultIndenter;
+import com.fasterxml.jackson.core.util.DefaultPrettyPrinter;
+import com.fasterxml.jackson.core.util.Separators;
+import java.io.IOException;
+import java.io.StringWriter;
+import java.io.UncheckedIOException;
+import java.util.HexFormat;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// Writes data as JSON: maps, lists, strings, numbers, booleans, null.
+/// Writes data as JSON: maps, lists, strings, numbers, booleans, null. Stored digests are computed from this text, so its
+/// escapes, numbers and order must not change.
 public final class Json {
-    private static final String HEX = "0123456789abcdef";
+    /// Writes backspace and form feed by their codes, like the other rare control characters.
+    private static final class Escapes extends CharacterEscapes {
+        private static final long serialVersionUID = 1;
+        private final int[] codes = standardAsciiEscapesForJSON();
 
-    private final StringBuilder text = new StringBuilder();
-    private final boolean pretty;
-    private final String colon;
-    private final String comma;
+        Escapes() {
+            codes['\b'] = ESCAPE_STANDARD;
+            codes['\f'] = ESCAPE_STANDARD;
+        }
 
-    private Json(boolean pretty, String colon, String comma) {
-        this.pretty = pretty;
-        this.colon = colon;
-        this.comma = comma;
+        @Override
+        public int[] getEscapeCodesForAscii() {
+            return codes;
+        }
+
+        @Override
+        public @Nullable SerializableString getEscapeSequence(int character) {
+            return null;
+        }
     }
+
+    private static final JsonFactory FACTORY =
+            new JsonFactoryBuilder()
+                    .characterEscapes(new Escapes())
+                    .disable(JsonWriteFeature.WRITE_HEX_UPPER_CASE)
+                    // what was read at the reader's limit can be written inside another value
+                    .streamWriteConstraints(
+                            StreamWriteConstraints.builder()
+                                    .maxNestingDepth(Integer.MAX_VALUE)
+                                    .build())
+                    .build();
+
+    private Json() {}
 
     /// On one line.
     public static String compact(@Nullable Object data) {
-        return new Json(false, ":", ",").write(data);
+        return write(data, null);
     }
 
     /// On one line, with blanks behind colons and commas: for a value in a file that people edit.
     public static String spaced(@Nullable Object data) {
-        return new Json(false, ": ", ", ").write(data);
+        return write(
+                data, printer(Separators.Spacing.AFTER, DefaultPrettyPrinter.NopIndenter.instance));
     }
 
     /// Indented by two spaces.
     public static String pretty(@Nullable Object data) {
-        return new Json(true, ": ", ",").write(data);
+        return write(data, printer(Separators.Spacing.NONE, new DefaultIndenter("  ", "\n")));
     }
 
     /// A text as itself, everything else as compact JSON.
@@ -39,98 +76,70 @@ public final class Json {
         return data instanceof String string ? string : compact(data);
     }
 
-    private String write(@Nullable Object data) {
-        value(data, 0);
-        return text.toString();
+    private static PrettyPrinter printer(
+            Separators.Spacing comma, DefaultPrettyPrinter.Indenter indenter) {
+        return new DefaultPrettyPrinter(
+                        Separators.createDefaultInstance()
+                                .withObjectFieldValueSpacing(Separators.Spacing.AFTER)
+                                .withObjectEntrySpacing(comma)
+                                .withArrayValueSpacing(comma)
+                                .withObjectEmptySeparator("")
+                                .withArrayEmptySeparator(""))
+                .withObjectIndenter(indenter)
+                .withArrayIndenter(indenter);
     }
 
-    private void value(@Nullable Object data, int depth) {
-        // no switch over types: the JVM generates a class for each at run time, which no AOT cache
-        // contains
+    private static String write(@Nullable Object data, @Nullable PrettyPrinter printer) {
+        var text = new StringWriter();
+        try (JsonGenerator out = FACTORY.createGenerator(text).setPrettyPrinter(printer)) {
+            write(out, data);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return escapeLoneSurrogates(text.toString());
+    }
+
+    private static void write(JsonGenerator out, @Nullable Object data) throws IOException {
         if (data == null || data instanceof Double number && !Double.isFinite(number)) {
-            text.append("null");
-        } else if (data instanceof String string) {
-            string(string);
+            out.writeNull();
         } else if (data instanceof Map<?, ?> map) {
-            map(map, depth);
-        } else if (data instanceof Iterable<?> list) {
-            list(list, depth);
-        } else if (data instanceof Number || data instanceof Boolean) {
-            text.append(data);
-        } else {
-            string(data.toString());
-        }
-    }
-
-    private void map(Map<?, ?> map, int depth) {
-        text.append('{');
-        Iterator<? extends Map.Entry<?, ?>> entries = Ordered.map(map).entrySet().iterator();
-        boolean any = entries.hasNext();
-        while (entries.hasNext()) {
-            Map.Entry<?, ?> entry = entries.next();
-            line(depth + 1);
-            string(String.valueOf(entry.getKey()));
-            text.append(colon);
-            value(entry.getValue(), depth + 1);
-            text.append(entries.hasNext() ? comma : "");
-        }
-        if (any) {
-            line(depth);
-        }
-        text.append('}');
-    }
-
-    private void list(Iterable<?> list, int depth) {
-        text.append('[');
-        Iterator<?> items = Ordered.list(list).iterator();
-        boolean any = items.hasNext();
-        while (items.hasNext()) {
-            line(depth + 1);
-            value(items.next(), depth + 1);
-            text.append(items.hasNext() ? comma : "");
-        }
-        if (any) {
-            line(depth);
-        }
-        text.append(']');
-    }
-
-    private void line(int depth) {
-        if (pretty) {
-            text.append('\n').append("  ".repeat(depth));
-        }
-    }
-
-    private void string(String string) {
-        text.append('"');
-        for (int i = 0; i < string.length(); i++) {
-            char c = string.charAt(i);
-            switch (c) {
-                case '"' -> text.append("\\\"");
-                case '\\' -> text.append("\\\\");
-                case '\n' -> text.append("\\n");
-                case '\r' -> text.append("\\r");
-                case '\t' -> text.append("\\t");
-                default -> {
-                    if (c < ' ' || Character.isSurrogate(c) && !paired(string, i)) {
-                        text.append("\\u").append(hex(c >> 12)).append(hex(c >> 8));
-                        text.append(hex(c >> 4)).append(hex(c));
-                    } else {
-                        text.append(c);
-                    }
-                }
+            out.writeStartObject();
+            for (Map.Entry<?, ?> member : Ordered.map(map).entrySet()) {
+                out.writeFieldName(String.valueOf(member.getKey()));
+                write(out, member.getValue());
             }
+            out.writeEndObject();
+        } else if (data instanceof Iterable<?> list) {
+            out.writeStartArray();
+            for (Object element : Ordered.list(list)) {
+                write(out, element);
+            }
+            out.writeEndArray();
+        } else if (data instanceof JsonObject object) {
+            write(out, object.members());
+        } else if (data instanceof Boolean flag) {
+            out.writeBoolean(flag);
+        } else if (data instanceof Number) {
+            out.writeNumber(data.toString());
+        } else {
+            out.writeString(data.toString());
         }
-        text.append('"');
     }
 
-    private static boolean paired(String string, int i) {
-        return Character.isHighSurrogate(string.charAt(i))
-                ? i + 1 < string.length() && Character.isLowSurrogate(string.charAt(i + 1))
-                : i > 0 && Character.isHighSurrogate(string.charAt(i - 1));
-    }
-
-    private static char hex(int value) {
-        return HEX.charAt(value & 15);
+    /// Jackson passes them on, and UTF-8 cannot encode them.
+    private static String escapeLoneSurrogates(String text) {
+        var escaped = new StringBuilder();
+        int copied = 0;
+        for (int i = 0; i < text.length(); ) {
+            int point = text.codePointAt(i);
+            if (point >= Character.MIN_SURROGATE && point <= Character.MAX_SURROGATE) {
+                escaped.append(text, copied, i)
+                        .append("\\u")
+                        .append(HexFormat.of().toHexDigits((char) point));
+                copied = i + 1;
+            }
+            i += Character.charCount(point);
+        }
+        return copied == 0 ? text : escaped.append(text, copied, text.length()).toString();
     }
 }

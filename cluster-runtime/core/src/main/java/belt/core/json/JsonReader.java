@@ -1,33 +1,43 @@
 package belt.core.json;
 
-import java.math.BigDecimal;
-import java.math.BigInteger;
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonFactoryBuilder;
+import com.fasterxml.jackson.core.JsonLocation;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.StreamReadConstraints;
+import com.fasterxml.jackson.core.StreamReadFeature;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
+import java.nio.CharBuffer;
+import java.nio.charset.CharsetDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// Reads JSON from bytes, as a stream of values or as a tree of maps, lists, strings, numbers, booleans and null. Strict
-/// (RFC 8259); nesting and the length of numbers are limited, so that no input exhausts the stack or the processor.
+/// Reads JSON as a stream of values or as a tree of maps, lists, strings, numbers, booleans and null. Strict (RFC 8259);
+/// nesting and the length of numbers are limited, so that no input exhausts the stack or the processor.
 ///
-/// A number is a long, a {@link BigInteger} if it needs more than 64 bits, a double if it has a fraction or an
-/// exponent. Of members with the same name the last one counts. {@link #exact} is for texts where this would lose data.
+/// A number is a long, a `BigInteger` if it needs more than 64 bits, a double if it has a fraction or an exponent. Of
+/// members with the same name the last one counts. {@link #exact} is for texts where this would lose data.
 public final class JsonReader {
-    /// The text is invalid JSON, or does not have the expected type.
+    /// The text is invalid JSON, or does not have the expected type. The message quotes at most one character of a value, which
+    /// may be a secret.
     public static final class Malformed extends RuntimeException {
         private static final long serialVersionUID = 1;
         private final String reason;
-        private final int offset;
         private final int line;
 
-        Malformed(String reason, int offset, int line) {
-            super(reason + " at byte " + offset);
+        Malformed(String reason, int line, int column) {
+            super(reason + " at " + (line > 1 ? "line " + line + ", " : "") + "column " + column);
             this.reason = reason;
-            this.offset = offset;
             this.line = line;
         }
 
@@ -36,81 +46,100 @@ public final class JsonReader {
             return reason;
         }
 
-        /// The position in bytes, from the start of the array.
-        public int offset() {
-            return offset;
-        }
-
         /// The position in lines, counted from 1 from the start of the part that was read.
         public int line() {
             return line;
         }
     }
 
-    private static final int MAX_NESTED = 1000;
-    private static final int MAX_NUMBER_LENGTH = 1000;
+    /// Strings and names may be as long as the text, whose size the callers limit.
+    private static final JsonFactory FACTORY =
+            new JsonFactoryBuilder()
+                    .streamReadConstraints(
+                            StreamReadConstraints.builder()
+                                    .maxNestingDepth(1000)
+                                    .maxNumberLength(1000)
+                                    .maxStringLength(Integer.MAX_VALUE)
+                                    .maxNameLength(Integer.MAX_VALUE)
+                                    .build())
+                    // users choose names, such as those of labels
+                    .disable(JsonFactory.Feature.INTERN_FIELD_NAMES)
+                    .disable(JsonFactory.Feature.FAIL_ON_SYMBOL_HASH_OVERFLOW)
+                    .disable(JsonFactory.Feature.CHARSET_DETECTION)
+                    .disable(StreamReadFeature.AUTO_CLOSE_SOURCE)
+                    .build();
 
-    /// This many digits always fit in a long.
-    private static final int SAFE_DIGITS = 18;
-
-    /// Java's replacement for undecodable bytes.
-    private static final char REPLACEMENT = '\ufffd';
-
-    private final byte[] text;
-    private final boolean strictUtf8;
+    private final JsonParser parser;
     private final boolean exact;
-    private final @Nullable String[] names = new String[64];
-    private int start;
-    private int end;
-    private int at;
-    private boolean first;
 
-    /// Reads a part of an array of UTF-8. In strings, U+FFFD replaces invalid UTF-8.
+    /// Whether the parser's current token has been looked at but not consumed.
+    private boolean peeked;
+
+    /// Reads a part of an array of UTF-8. U+FFFD replaces invalid UTF-8.
     public JsonReader(byte[] text, int from, int to) {
-        this(text, from, to, false, false);
+        this(parser(new String(text, from, to - from, StandardCharsets.UTF_8)), false);
     }
 
-    private JsonReader(byte[] text, int from, int to, boolean strictUtf8, boolean exact) {
-        this.text = text;
-        this.strictUtf8 = strictUtf8;
+    private JsonReader(JsonParser parser, boolean exact) {
+        this.parser = parser;
         this.exact = exact;
-        this.start = from;
-        this.at = from;
-        this.end = to;
+    }
+
+    private static JsonParser parser(String text) {
+        return parser(text.getBytes(StandardCharsets.UTF_8), 0);
+    }
+
+    private static JsonParser parser(byte[] text, int from) {
+        try {
+            return FACTORY.createParser(text, from, text.length - from);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /// Reads a complete text from an external source: invalid UTF-8 is rejected, a byte order mark is skipped.
     public static JsonReader of(byte[] text) {
-        return new JsonReader(text, afterMark(text), text.length, true, false);
+        return new JsonReader(checked(text), false);
     }
 
-    /// As {@link #of}, but lossless: each number is a {@link BigDecimal} with all its digits, and duplicate names in an
+    /// Reads UTF-8 as it arrives, and leaves the stream open. A failure of the stream is an {@link UncheckedIOException}.
+    static JsonReader of(InputStream text) throws IOException {
+        return new JsonReader(FACTORY.createParser(text), false);
+    }
+
+    /// As {@link #of(byte[])}, but lossless: each number is a `BigDecimal` with all its digits, and duplicate names in an
     /// object are rejected.
     public static JsonReader exact(byte[] text) {
-        return new JsonReader(text, afterMark(text), text.length, true, true);
+        return new JsonReader(checked(text), true);
     }
 
-    private static int afterMark(byte[] text) {
-        boolean marked =
+    /// Jackson would accept some invalid UTF-8, such as overlong forms.
+    private static JsonParser checked(byte[] text) {
+        CharsetDecoder decoder = StandardCharsets.UTF_8.newDecoder();
+        var bytes = ByteBuffer.wrap(text);
+        var scratch = CharBuffer.allocate(Math.clamp(text.length, 2, 4096));
+        while (bytes.hasRemaining()) {
+            if (decoder.decode(bytes, scratch.clear(), true).isError()) {
+                String[] lines =
+                        new String(text, 0, bytes.position(), StandardCharsets.UTF_8)
+                                .split("\n", -1);
+                throw new Malformed(
+                        "invalid UTF-8", lines.length, lines[lines.length - 1].length() + 1);
+            }
+        }
+        int mark =
                 text.length >= 3
-                        && text[0] == (byte) 0xef
-                        && text[1] == (byte) 0xbb
-                        && text[2] == (byte) 0xbf;
-        return marked ? 3 : 0;
-    }
-
-    /// Continues with another part of the same array.
-    public void moveTo(int from, int to) {
-        this.start = from;
-        this.at = from;
-        this.end = to;
-        this.first = false;
+                                && text[0] == (byte) 0xef
+                                && text[1] == (byte) 0xbb
+                                && text[2] == (byte) 0xbf
+                        ? 3
+                        : 0;
+        return parser(text, mark);
     }
 
     /// Parses a text that contains exactly one value.
     public static @Nullable Object parse(String text) {
-        byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
-        var reader = new JsonReader(bytes, 0, bytes.length);
+        var reader = new JsonReader(parser(text), false);
         Object value = reader.value();
         reader.end();
         return value;
@@ -118,106 +147,65 @@ public final class JsonReader {
 
     /// Enters an object; then call {@link #nextName} until it is null.
     public void beginObject() {
-        expect('{');
-        first = true;
+        expect(JsonToken.START_OBJECT, "an object");
     }
 
     /// The name of the next member, whose value must be read next; null at the end of the object, which is then left.
     public @Nullable String nextName() {
-        if (atEnd('}')) {
-            return null;
-        }
-        if (peek() != '"') {
-            throw wrong("expected a name in quotes instead of " + seen(), at);
-        }
-        String name = name();
-        expect(':');
-        return name;
-    }
-
-    /// A member's name. Names repeat often, so they are cached by their bytes.
-    private String name() {
-        int from = ++at;
-        int hash = 0;
-        while (at < end && isPlain(text[at])) {
-            hash = hash * 31 + text[at++];
-        }
-        if (at >= end || text[at] != '"') {
-            at = from - 1;
-            return string();
-        }
-        int length = at++ - from;
-        int slot = hash & (names.length - 1);
-        String known = names[slot];
-        if (known == null || !same(known, from, length)) {
-            known = decoded(from, from + length);
-            names[slot] = known;
-        }
-        return known;
-    }
-
-    private boolean same(String known, int from, int length) {
-        if (known.length() != length) {
-            return false;
-        }
-        for (int i = 0; i < length; i++) {
-            if (known.charAt(i) != text[from + i]) {
-                return false;
-            }
-        }
-        return true;
+        return next() == JsonToken.FIELD_NAME ? text() : null;
     }
 
     /// Enters an array; then read a value each time {@link #hasNext} is true.
     public void beginArray() {
-        expect('[');
-        first = true;
+        expect(JsonToken.START_ARRAY, "a list");
     }
 
     /// Whether the array has another value; leaves the array otherwise.
     public boolean hasNext() {
-        return !atEnd(']');
-    }
-
-    private boolean atEnd(char close) {
-        if (peek() == close) {
-            at++;
-            first = false;
-            return true;
-        }
-        if (!first) {
-            expect(',');
-        }
-        first = false;
-        return false;
+        peeked = next() != JsonToken.END_ARRAY;
+        return peeked;
     }
 
     /// Whether anything but blanks is left.
     public boolean hasMore() {
-        skipBlanks();
-        return at < end;
+        try {
+            peeked = next() != null;
+            return peeked;
+        } catch (Malformed _) {
+            return true;
+        }
     }
 
     /// Fails if anything but blanks is left.
     public void end() {
         if (hasMore()) {
-            throw wrong("unexpected text after the value", at);
+            throw wrong("unexpected text after the value");
         }
+    }
+
+    /// A string.
+    public String string() {
+        expect(JsonToken.VALUE_STRING, "a string");
+        return text();
     }
 
     /// A string, or null for `null`.
     public @Nullable String stringOrNull() {
-        return literal("null") ? null : string();
+        return skipNull() ? null : string();
+    }
+
+    /// Whether the next value is `null`, which is then consumed.
+    boolean skipNull() {
+        peeked = next() != JsonToken.VALUE_NULL;
+        return !peeked;
     }
 
     /// A whole number.
     public long integer() {
-        skipBlanks();
-        int from = at;
-        if (number(false) instanceof Long value) {
+        if (next() == JsonToken.VALUE_NUMBER_INT && number(false) instanceof Long value) {
             return value;
         }
-        throw wrong("expected a 64-bit integer", from);
+        throw wrong("expected a 64-bit integer");
     }
 
     /// A list of strings.
@@ -242,282 +230,120 @@ public final class JsonReader {
 
     /// Any value, as a tree.
     public @Nullable Object value() {
-        return value(0);
+        JsonToken token = next();
+        if (token == null) {
+            throw wrong("unexpected end of input");
+        }
+        return switch (token) {
+            case START_OBJECT -> members();
+            case START_ARRAY -> elements();
+            case VALUE_STRING -> text();
+            case VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT -> number(exact);
+            case VALUE_TRUE -> true;
+            case VALUE_FALSE -> false;
+            case VALUE_NULL -> null;
+            default -> throw wrong("expected a value");
+        };
     }
 
     /// An object, as a tree.
     public Map<String, @Nullable Object> object() {
-        return object(1);
-    }
-
-    private @Nullable Object value(int depth) {
-        return switch (peek()) {
-            case '{' -> object(depth + 1);
-            case '[' -> array(depth + 1);
-            case '"' -> string();
-            case 't', 'f', 'n' -> word();
-            default -> number(exact);
-        };
-    }
-
-    private Map<String, @Nullable Object> object(int depth) {
-        limit(depth);
-        var map = new LinkedHashMap<String, @Nullable Object>();
         beginObject();
+        return members();
+    }
+
+    private Map<String, @Nullable Object> members() {
+        var map = new LinkedHashMap<String, @Nullable Object>();
         for (String name = nextName(); name != null; name = nextName()) {
             if (exact && map.containsKey(name)) {
-                throw wrong("duplicate key " + name, at);
+                throw wrong("duplicate key " + name);
             }
-            map.put(name, value(depth));
+            map.put(name, value());
         }
         return map;
     }
 
-    private List<@Nullable Object> array(int depth) {
-        limit(depth);
+    private List<@Nullable Object> elements() {
         var list = new ArrayList<@Nullable Object>();
-        beginArray();
         while (hasNext()) {
-            list.add(value(depth));
+            list.add(value());
         }
         return list;
     }
 
-    private void limit(int depth) {
-        if (depth > MAX_NESTED) {
-            throw wrong("nested too deeply", at);
-        }
-    }
-
-    private @Nullable Object word() {
-        if (literal("true")) {
-            return true;
-        }
-        if (literal("false")) {
-            return false;
-        }
-        if (literal("null")) {
-            return null;
-        }
-        throw noValue();
-    }
-
-    private boolean literal(String word) {
-        skipBlanks();
-        if (end - at < word.length()) {
-            return false;
-        }
-        for (int i = 0; i < word.length(); i++) {
-            if (text[at + i] != word.charAt(i)) {
-                return false;
-            }
-        }
-        at += word.length();
-        return true;
-    }
-
     private Number number(boolean exactly) {
-        skipBlanks();
-        int from = at;
-        boolean negative = step('-');
-        int digits = at;
-        long value = 0;
-        while (isDigit()) {
-            value = value * 10 + text[at++] - '0'; // used only if it cannot overflow
-        }
-        int length = at - digits;
-        boolean valid = length == 1 || length > 1 && text[digits] != '0';
-        boolean whole = true;
-        if (valid && step('.')) {
-            whole = false;
-            valid = skipDigits();
-        }
-        if (valid && (step('e') || step('E'))) {
-            whole = false;
-            if (!step('-')) {
-                step('+');
-            }
-            valid = skipDigits();
-        }
-        if (!valid) {
-            throw at == from ? noValue() : wrong("malformed number", from);
-        }
-        if (whole && length <= SAFE_DIGITS && !exactly) {
-            return negative ? -value : value;
-        }
-        return number(from, whole, exactly);
-    }
-
-    private Number number(int from, boolean whole, boolean exactly) {
-        if (at - from > MAX_NUMBER_LENGTH) {
-            throw wrong("a number of more than " + MAX_NUMBER_LENGTH + " characters", from);
-        }
-        String digits = new String(text, from, at - from, StandardCharsets.ISO_8859_1);
-        if (exactly) {
-            try {
-                return new BigDecimal(digits);
-            } catch (NumberFormatException _) {
-                throw wrong("a number with too large an exponent", from);
-            }
-        }
-        if (!whole) {
-            return Double.valueOf(digits);
-        }
-        var big = new BigInteger(digits);
-        if (big.bitLength() < Long.SIZE) {
-            return big.longValue();
-        }
-        return big;
-    }
-
-    private boolean isDigit() {
-        return at < end && text[at] >= '0' && text[at] <= '9';
-    }
-
-    /// Skips digits and returns whether there were any.
-    private boolean skipDigits() {
-        int from = at;
-        while (isDigit()) {
-            at++;
-        }
-        return at > from;
-    }
-
-    private boolean step(char c) {
-        if (at < end && text[at] == c) {
-            at++;
-            return true;
-        }
-        return false;
-    }
-
-    /// A string.
-    public String string() {
-        expect('"');
-        int from = at;
-        skipPlain();
-        if (at < end && text[at] == '"') { // nearly always: nothing to unescape
-            return decoded(from, at++);
-        }
-        return escaped(from);
-    }
-
-    private String escaped(int from) {
-        var string = new StringBuilder();
-        int plain = from;
-        while (at < end && text[at] != '"') {
-            if (text[at] != '\\') {
-                throw wrong("a control character in a string", at);
-            }
-            string.append(decoded(plain, at));
-            at++;
-            string.append(escape());
-            plain = at;
-            skipPlain();
-        }
-        if (at >= end) {
-            throw wrong("a string is never closed", from - 1);
-        }
-        return string.append(decoded(plain, at++)).toString();
-    }
-
-    private void skipPlain() {
-        while (at < end && isPlain(text[at])) {
-            at++;
-        }
-    }
-
-    /// Whether a string's byte stands for itself: no quote, backslash or control character.
-    private static boolean isPlain(byte c) {
-        return c != '"' && c != '\\' && (c & 0xe0) != 0;
-    }
-
-    private String decoded(int from, int to) {
-        var string = new String(text, from, to - from, StandardCharsets.UTF_8);
-        if (strictUtf8 && string.indexOf(REPLACEMENT) >= 0) { // which the text itself may contain
-            requireUtf8(from, to);
-        }
-        return string;
-    }
-
-    private void requireUtf8(int from, int to) {
-        var bytes = ByteBuffer.wrap(text, from, to - from);
         try {
-            StandardCharsets.UTF_8.newDecoder().decode(bytes);
-        } catch (CharacterCodingException _) { // the decoder stops before invalid bytes
-            throw wrong("a string that is not UTF-8", bytes.position());
-        }
-    }
-
-    private char escape() {
-        if (at >= end) {
-            throw wrong("a string is never closed", at);
-        }
-        byte c = text[at++];
-        return switch (c) {
-            case '"', '\\', '/' -> (char) c;
-            case 'n' -> '\n';
-            case 't' -> '\t';
-            case 'r' -> '\r';
-            case 'b' -> '\b';
-            case 'f' -> '\f';
-            case 'u' -> unicode();
-            default -> throw wrong("unknown escape", at - 2);
-        };
-    }
-
-    private char unicode() {
-        int value = 0;
-        for (int i = 0; i < 4; i++) {
-            int digit = at < end ? Character.digit(text[at], 16) : -1;
-            if (digit < 0) {
-                throw wrong("expected four hexadecimal digits", at);
+            if (exactly) {
+                return parser.getDecimalValue();
             }
-            value = value * 16 + digit;
-            at++;
-        }
-        return (char) value;
-    }
-
-    private int peek() {
-        skipBlanks();
-        return at < end ? text[at] : -1;
-    }
-
-    private void expect(char c) {
-        if (peek() != c) {
-            throw wrong("expected '" + c + "' instead of " + seen(), at);
-        }
-        at++;
-    }
-
-    private void skipBlanks() {
-        while (at < end
-                && (text[at] == ' ' || text[at] == '\n' || text[at] == '\r' || text[at] == '\t')) {
-            at++;
+            return switch (parser.getNumberType()) {
+                case INT, LONG -> Long.valueOf(parser.getLongValue());
+                case BIG_INTEGER -> parser.getBigIntegerValue();
+                case FLOAT, DOUBLE, BIG_DECIMAL -> Double.valueOf(parser.getDoubleValue());
+            };
+        } catch (IOException | NumberFormatException _) { // their messages quote the number
+            throw wrong("a number with too large an exponent");
         }
     }
 
-    private Malformed noValue() {
-        return wrong("expected a value instead of " + seen(), at);
+    private void expect(JsonToken token, String what) {
+        JsonToken found = next();
+        if (found != token) {
+            throw wrong(found == null ? "unexpected end of input" : "expected " + what);
+        }
     }
 
-    /// The next character, for a message. Shows no more of the text: it may be a secret.
-    private String seen() {
-        if (at >= end) {
-            return "the end";
+    /// Null at the end of the text.
+    private @Nullable JsonToken next() {
+        if (peeked) {
+            peeked = false;
+            return parser.currentToken();
         }
-        byte c = text[at];
-        return c > ' ' && c < 0x7f ? "'" + (char) c + "'" : "byte " + (c & 0xff);
+        try {
+            return parser.nextToken();
+        } catch (IOException e) {
+            throw failure(e);
+        }
     }
 
-    private Malformed wrong(String reason, int offset) {
-        int line = 1;
-        for (int i = start; i < offset; i++) {
-            if (text[i] == '\n') {
-                line++;
-            }
+    private String text() {
+        try {
+            return parser.getText();
+        } catch (IOException e) {
+            throw failure(e);
         }
-        return new Malformed(reason, offset, line);
+    }
+
+    /// Jackson's exception is not kept as the cause, because it quotes whole words of the text.
+    private RuntimeException failure(IOException e) {
+        if (!(e instanceof JsonProcessingException invalid)) {
+            return new UncheckedIOException(e);
+        }
+        String reason =
+                invalid.getOriginalMessage()
+                        .replaceFirst(
+                                "(?s)^(Unrecognized|Non-standard) token.*", "expected a value")
+                        .replaceFirst("(?s)^Unexpected end-of-input.*", "unexpected end of input")
+                        // codes of characters, and Jackson's own settings and locations
+                        .replaceFirst(" \\(code [^)]*\\)", "")
+                        .replaceFirst(", from `[^`]*`", "")
+                        .replaceFirst(
+                                "(?s)( \\((JSON String|for |not recognized|consider)|: enable ).*",
+                                "");
+        return malformed(
+                reason.substring(0, 1).toLowerCase(Locale.ROOT) + reason.substring(1),
+                invalid.getLocation() == null ? parser.currentLocation() : invalid.getLocation());
+    }
+
+    private Malformed wrong(String reason) {
+        return malformed(
+                reason,
+                parser.hasCurrentToken()
+                        ? parser.currentTokenLocation()
+                        : parser.currentLocation());
+    }
+
+    private static Malformed malformed(String reason, JsonLocation at) {
+        return new Malformed(reason, at.getLineNr(), Math.max(1, at.getColumnNr()));
     }
 }

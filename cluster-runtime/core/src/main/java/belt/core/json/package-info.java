@@ -1,4 +1,5 @@
-/// Reads and writes JSON without a library: loading one takes longer than a whole short command.
+/// Reads and writes JSON with jackson-core. A document is a tree of maps, lists, strings, numbers, booleans and null, and
+/// {@link belt.core.json.JsonObject} accesses its members.
 @NullMarked
 package belt.core.json;
 

@@ -2,9 +2,6 @@ package belt.core.json;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonParser;
-import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -15,17 +12,9 @@ import java.util.Random;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/// Random values and texts, compared with Jackson's results.
+/// Random values survive writing and reading.
 class JsonPropertyTest {
     private static final int ROUNDS = 20_000;
-    private static final JsonFactory JACKSON = new JsonFactory();
-
-    /// Pieces that make a text invalid, or nearly so.
-    private static final List<String> PIECES =
-            List.of(
-                    "{", "}", "[", "]", ",", ":", "\"", "\\", "\\u", "\\u00e4", "\\n", "\n", "\t",
-                    "\u0001", " ", "0", "1", "-", "+", ".", "e", "E5", "true", "null", "nul", "ä",
-                    "😀", "/", "#", "'");
 
     private final long seed = new Random().nextLong();
     private final Random random = new Random(seed);
@@ -36,51 +25,10 @@ class JsonPropertyTest {
             Object value = value(4);
             for (String text :
                     List.of(Json.compact(value), Json.spaced(value), Json.pretty(value))) {
-                assertThat(JsonReader.parse(text)).as("seed %d: %s", seed, text).isEqualTo(value);
-                assertThat(jackson(text)).as("seed %d: %s", seed, text).isTrue();
+                assertThat(JsonReader.of(text.getBytes(StandardCharsets.UTF_8)).value())
+                        .as("seed %d: %s", seed, text)
+                        .isEqualTo(value);
             }
-        }
-    }
-
-    @Test
-    void acceptsWhatJacksonAcceptsAndNothingElse() {
-        int accepted = 0;
-        for (int i = 0; i < ROUNDS; i++) {
-            var text = new StringBuilder(Json.compact(value(2)));
-            for (int change = random.nextInt(3); change >= 0; change--) {
-                int at = random.nextInt(text.length() + 1);
-                int end = Math.min(text.length(), at + random.nextInt(2));
-                text.replace(at, end, PIECES.get(random.nextInt(PIECES.size())));
-            }
-            boolean valid = jackson(text.toString());
-            accepted += valid ? 1 : 0;
-            assertThat(ours(text.toString())).as("seed %d: %s", seed, text).isEqualTo(valid);
-        }
-        assertThat(accepted).as("seed %d", seed).isBetween(ROUNDS / 20, ROUNDS * 19 / 20);
-    }
-
-    private static boolean ours(String text) {
-        try {
-            var reader = JsonReader.of(text.getBytes(StandardCharsets.UTF_8));
-            reader.value();
-            reader.end();
-            return true;
-        } catch (JsonReader.Malformed _) {
-            return false;
-        }
-    }
-
-    /// Whether Jackson reads the text as one complete value.
-    private static boolean jackson(String text) {
-        try (JsonParser parser = JACKSON.createParser(text.getBytes(StandardCharsets.UTF_8))) {
-            if (parser.nextToken() == null) {
-                return false;
-            }
-            parser.skipChildren();
-            parser.getText(); // strings are decoded only on request
-            return parser.nextToken() == null;
-        } catch (IOException _) {
-            return false;
         }
     }
 

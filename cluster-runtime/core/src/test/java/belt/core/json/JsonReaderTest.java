@@ -83,7 +83,7 @@ class JsonReaderTest {
         byte[] text = latin1("[\"ok\", \"caf\u00e9\"]");
         assertThatThrownBy(() -> JsonReader.of(text).value())
                 .isInstanceOf(JsonReader.Malformed.class)
-                .hasMessage("a string that is not UTF-8 at byte 11");
+                .hasMessage("invalid UTF-8 at column 12");
         assertThat(new JsonReader(text, 0, text.length).value())
                 .isEqualTo(List.of("ok", "caf\ufffd"));
         assertThat(JsonReader.of(utf8("\"\ufffd\"")).value()).isEqualTo("\ufffd");
@@ -92,8 +92,7 @@ class JsonReaderTest {
     @Test
     void readsMembersOneByOne() {
         byte[] lines = utf8("{\"name\":\"a\"}\n{\"name\":\"b\",\"cpus\":2,\"more\":[1,{}]}\n");
-        var reader = new JsonReader(lines, 0, 12);
-        reader.moveTo(13, lines.length);
+        var reader = new JsonReader(lines, 13, lines.length);
         reader.beginObject();
         assertThat(reader.nextName()).isEqualTo("name");
         assertThat(reader.string()).isEqualTo("b");
@@ -110,17 +109,16 @@ class JsonReaderTest {
             delimiter = '|',
             quoteCharacter = '`',
             value = {
-                "`` | expected a value instead of the end at byte 0",
-                "tru | expected a value instead of 't' at byte 0",
-                "<html> | expected a value instead of '<' at byte 0",
-                "[1 2] | expected ',' instead of '2' at byte 3",
-                "{\"a\"} | expected ':' instead of '}' at byte 4",
-                "{\"a\":1,} | expected a name in quotes instead of '}' at byte 7",
-                "\"abc | a string is never closed at byte 0",
-                "\"a\\xb\" | unknown escape at byte 2",
-                "\"\\u12\" | expected four hexadecimal digits at byte 5",
-                "{} {} | unexpected text after the value at byte 3",
-                "[01] | malformed number at byte 1",
+                "`` | unexpected end of input at column 1",
+                "hunter2 | expected a value at column 1",
+                "[NaN] | expected a value at column 5",
+                "<html> | unexpected character ('<'): expected a valid value at column 1",
+                "[1 2] | unexpected character ('2'): was expecting comma to separate Array entries at column 4",
+                "[1} | unexpected close marker '}': expected ']' at column 3",
+                "`[\n\n\"abc` | unexpected end of input at line 3, column 5",
+                "\"a\\xb\" | unrecognized character escape 'x' at column 4",
+                "{} {} | unexpected text after the value at column 4",
+                "{} hunter2 | unexpected text after the value at column 4",
             })
     void saysWhatIsWrongAndWhere(String text, String message) {
         assertThatThrownBy(() -> JsonReader.parse(text))
@@ -155,6 +153,12 @@ class JsonReaderTest {
     }
 
     @Test
+    void readsStringsAndNamesBeyondJacksonsDefaultLimits() {
+        var large = Map.of("n".repeat(50_001), "v".repeat(20_000_001));
+        assertThat(large.equals(JsonReader.parse(Json.compact(large)))).isTrue();
+    }
+
+    @Test
     void refusesNumbersThatTakeLongToRead() {
         assertThat(JsonReader.parse("1".repeat(1000))).isInstanceOf(BigInteger.class);
         assertThatThrownBy(() -> JsonReader.parse("1".repeat(1001)))
@@ -168,6 +172,7 @@ class JsonReaderTest {
         assertThat(JsonReader.parse("[".repeat(1000) + "]".repeat(1000))).isNotNull();
         assertThatThrownBy(() -> JsonReader.parse("[".repeat(100_000)))
                 .isInstanceOf(JsonReader.Malformed.class)
-                .hasMessageContaining("nested too deeply");
+                .hasMessageContaining(
+                        "nesting depth (1001) exceeds the maximum allowed (1000) at column");
     }
 }

@@ -39,8 +39,8 @@ class JsonTest {
 
     @Test
     void escapesWhatMayNotStandInAString() {
-        assertThat(Json.compact("\"\\/\n\r\t\b\u001f\u007fä😀"))
-                .isEqualTo("\"\\\"\\\\/\\n\\r\\t\\u0008\\u001f\u007fä😀\"");
+        assertThat(Json.compact("\"\\/\n\r\t\b\f\u001f\u007fä😀"))
+                .isEqualTo("\"\\\"\\\\/\\n\\r\\t\\u0008\\u000c\\u001f\u007fä😀\"");
     }
 
     @Test

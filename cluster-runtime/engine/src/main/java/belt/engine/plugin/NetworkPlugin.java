@@ -1,13 +1,9 @@
 package belt.engine.plugin;
 
 import belt.core.BeltException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import belt.core.json.JsonObject;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -31,7 +27,6 @@ public final class NetworkPlugin {
     public static final String NO_GATEWAY = "belt.no-gateway";
 
     private static final Logger LOG = LoggerFactory.getLogger(NetworkPlugin.class);
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     private final PluginNetworks networks;
 
@@ -48,41 +43,37 @@ public final class NetworkPlugin {
     /// @param body the request's JSON
     /// @return the response's JSON; an error has the member `Err`
     public byte[] answer(String method, byte[] body) throws InterruptedException {
-        ObjectNode answer;
+        JsonObject answer;
         try {
-            answer = call(method, JSON.readTree(body));
+            answer = call(method, body.length == 0 ? JsonObject.empty() : JsonObject.parse(body));
         } catch (BeltException e) {
             LOG.info("refused {} of the engine: {}", method, e.getMessage());
-            answer = JsonNodeFactory.instance.objectNode().put("Err", e.getMessage());
+            answer = JsonObject.empty().put(e.getMessage(), "Err");
         } catch (IOException e) {
-            answer =
-                    JsonNodeFactory.instance
-                            .objectNode()
-                            .put("Err", "invalid JSON: " + e.getMessage());
+            answer = JsonObject.empty().put("invalid JSON: " + e.getMessage(), "Err");
         }
-        return answer.toString().getBytes(java.nio.charset.StandardCharsets.UTF_8);
+        return answer.bytes();
     }
 
-    private ObjectNode call(String method, JsonNode request) throws InterruptedException {
-        ObjectNode answer = JsonNodeFactory.instance.objectNode();
-        String network = request.path("NetworkID").asText();
-        String endpoint = request.path("EndpointID").asText();
+    private JsonObject call(String method, JsonObject request) throws InterruptedException {
+        JsonObject answer = JsonObject.empty();
+        String network = request.text("NetworkID");
+        String endpoint = request.text("EndpointID");
         switch (method) {
-            case "Plugin.Activate" -> answer.putArray("Implements").add("NetworkDriver");
+            case "Plugin.Activate" -> answer.add("NetworkDriver", "Implements");
             case "NetworkDriver.GetCapabilities" ->
                     // "global" would make the engine require a key-value store
-                    answer.put("Scope", "local").put("ConnectivityScope", "global");
+                    answer.put("local", "Scope").put("global", "ConnectivityScope");
             case "NetworkDriver.CreateNetwork" ->
                     networks.created(
-                            network,
-                            texts(request.path("Options").path("com.docker.network.generic")));
+                            network, request.textMap("Options", "com.docker.network.generic"));
             case "NetworkDriver.DeleteNetwork" -> networks.deleted(network);
             case "NetworkDriver.CreateEndpoint" -> {
                 String mac =
-                        networks.attach(network, endpoint, addresses(request.path("Interface")));
-                options.put(endpoint, texts(request.path("Options")));
-                if (request.path("Interface").path("MacAddress").asText().isEmpty()) {
-                    answer.putObject("Interface").put("MacAddress", mac);
+                        networks.attach(network, endpoint, addresses(request.object("Interface")));
+                options.put(endpoint, request.textMap("Options"));
+                if (request.text("Interface", "MacAddress").isEmpty()) {
+                    answer.put(mac, "Interface", "MacAddress");
                 }
             }
             case "NetworkDriver.Join" ->
@@ -94,39 +85,32 @@ public final class NetworkPlugin {
                 options.remove(endpoint);
                 networks.detach(network, endpoint);
             }
-            case "NetworkDriver.EndpointOperInfo" -> answer.putObject("Value");
+            case "NetworkDriver.EndpointOperInfo" -> answer.put(Map.of(), "Value");
             default -> LOG.debug("ignoring {} of the engine: nothing to do", method);
         }
         return answer;
     }
 
     private static void join(
-            PluginNetworks.Interface link, Map<String, String> options, ObjectNode answer) {
-        answer.putObject("InterfaceName")
-                .put("SrcName", link.name())
-                .put("DstPrefix", options.getOrDefault(PREFIX, "eth"));
+            PluginNetworks.Interface link, Map<String, String> options, JsonObject answer) {
+        answer.put(link.name(), "InterfaceName", "SrcName")
+                .put(options.getOrDefault(PREFIX, "eth"), "InterfaceName", "DstPrefix");
         if (options.containsKey(NO_GATEWAY)) {
-            answer.put("DisableGatewayService", true);
+            answer.put(true, "DisableGatewayService");
         }
         for (String gateway : link.gateways()) {
-            answer.put(gateway.indexOf(':') < 0 ? "Gateway" : "GatewayIPv6", gateway);
+            answer.put(gateway, gateway.indexOf(':') < 0 ? "Gateway" : "GatewayIPv6");
         }
     }
 
-    private static List<String> addresses(JsonNode link) {
+    private static List<String> addresses(JsonObject link) {
         var addresses = new ArrayList<String>();
         for (String member : List.of("Address", "AddressIPv6")) {
-            String address = link.path(member).asText();
+            String address = link.text(member);
             if (!address.isEmpty()) {
                 addresses.add(address.replaceFirst("/.*", ""));
             }
         }
         return addresses;
-    }
-
-    private static Map<String, String> texts(JsonNode object) {
-        var texts = new HashMap<String, String>();
-        object.properties().forEach(each -> texts.put(each.getKey(), each.getValue().asText()));
-        return texts;
     }
 }

@@ -100,14 +100,13 @@ public final class Inventory {
     private Reading parse(byte[] bytes) {
         var machines = new ArrayList<Machine>();
         var broken = new ArrayList<Journal.Broken>();
-        var reader = new JsonReader(bytes, 0, bytes.length);
         int number = 0;
         int start = 0;
         while (start < bytes.length) {
             int end = endOfLine(bytes, start);
             number++;
             if (end > start) {
-                reader.moveTo(start, end);
+                var reader = new JsonReader(bytes, start, end);
                 try {
                     machines.add(machine(reader));
                 } catch (JsonReader.Malformed | IllegalArgumentException | DateTimeException e) {
@@ -207,12 +206,11 @@ public final class Inventory {
             }
             return found;
         }
-        var reader = new JsonReader(bytes, 0, bytes.length);
         for (int start = 0, end; start < bytes.length; start = end + 1) {
             end = endOfLine(bytes, start);
             String name = LineName.in(bytes, start, end, StateFormat.CURRENT);
             if (name != null && names.contains(name) && !found.containsKey(name)) {
-                reader.moveTo(start, end);
+                var reader = new JsonReader(bytes, start, end);
                 try {
                     found.put(name, machine(reader));
                 } catch (JsonReader.Malformed | IllegalArgumentException | DateTimeException _) {

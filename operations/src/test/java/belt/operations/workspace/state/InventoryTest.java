@@ -115,7 +115,7 @@ class InventoryTest {
         Files.writeString(file(), "{\"format\":1,\"name\":\"a\"}\n{\"format\":1,\"na");
         assertThatThrownBy(() -> new Inventory(file(), Access.READ_WRITE).machines())
                 .isInstanceOf(BeltException.OperationFailed.class)
-                .hasMessageContaining("machines.jsonl:2: a string is never closed");
+                .hasMessageContaining("machines.jsonl:2: unexpected end of input");
     }
 
     @Test
