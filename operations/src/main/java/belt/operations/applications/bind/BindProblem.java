@@ -18,7 +18,6 @@ public enum BindProblem implements ProblemCode {
     OLD_MANAGER(
             "bind.old-manager",
             "Run belt upgrade, or set x-belt: {bind: host} on a mount whose path exists on the nodes"),
-    OLD_NODE("bind.old-node", "Run belt upgrade, or deploy from the checkout that deployed last"),
     EXCLUDED(
             "bind.excluded",
             "Remove the path from exclude, or move it out of the mounted directory"),

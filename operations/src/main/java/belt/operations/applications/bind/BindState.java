@@ -30,7 +30,7 @@ import java.util.stream.Stream;
 /// @param volumes the names of all volumes that are claimed, mounted or have data
 /// @param populated those that a node reports to have data
 /// @param nodePaths the paths on nodes to which containers have written
-/// @param statuses of the populated volumes, except those on older nodes
+/// @param statuses of the populated volumes
 /// @param hasImage tests whether the cluster has a pinned image
 public record BindState(
         Map<String, ServiceSpec> services,
@@ -191,8 +191,4 @@ public record BindState(
         return populated.contains(volume) || findDeployed(volume).isPresent();
     }
 
-    /// Newer nodes report a status for each volume that they have filled.
-    boolean isOnOlderNode(String volume) {
-        return populated.contains(volume) && findStatus(volume).isEmpty();
-    }
 }

@@ -10,14 +10,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /// Asks a manager about earlier uploads, once for each question. Used by one thread.
 final class ManagerVersions implements StoredVersions {
     private final ClusterClient manager;
     private final Map<String, Optional<FileIndex>> indexes = new HashMap<>();
     private final Map<String, List<ProjectMount>> releases = new HashMap<>();
-    private @Nullable Boolean supportsPacks;
+    
 
     ManagerVersions(ClusterClient manager) {
         this.manager = manager;
@@ -30,18 +29,6 @@ final class ManagerVersions implements StoredVersions {
         } catch (BeltException.MissingCredentials _) {
             return Optional.empty(); // Such an operator can only preview a deployment.
         }
-    }
-
-    @Override
-    public boolean supportsPacks() {
-        if (supportsPacks == null) {
-            supportsPacks =
-                    manager.nodes().list().stream()
-                            .filter(node -> node.ready() || node.manager())
-                            .allMatch(node ->
-                                    node.description().features().contains(FileIndex.FEATURE));
-        }
-        return supportsPacks;
     }
 
     @Override

@@ -119,12 +119,10 @@ final class MergedSources {
                 versions.findUnchanged(volume, image)
                         .filter(each -> each.dataPaths().containsAll(data))
                         .or(() ->
-                                findOlderVersion(bind, root, volume, image)
+                                findVersionWithSeeds(bind, root, volume, image)
                                         .filter(each ->
                                                 each.dataPaths().equals(inVolume(root, declared))));
-        if (unchanged.isEmpty()) {
-            requireSafeMerge(bind, root, volume);
-        }
+        
         String version = unchanged.map(ProjectMount::image).orElseGet(image::reference);
         sources.add(
                 new BindPlan.Source(
@@ -156,10 +154,9 @@ final class MergedSources {
 
     /// A mount that leaves the volume's content as it is.
     private ProjectMount withoutFiles(Bind bind, String volume) {
-        // Version 0.3.0 marked this case as a seed, and older nodes still need that for a volume
-        // with files.
+        // A deployed seed already leaves it alone, and another form would update the service.
         return state.findDeployed(volume)
-                .filter(each -> each.seedOnly() || state.isOnOlderNode(volume))
+                .filter(ProjectMount::seedOnly)
                 .orElse(
                         new ProjectMount(
                                         volume,
@@ -191,8 +188,8 @@ final class MergedSources {
                 : Treatment.SEED;
     }
 
-    /// In version 0.3.0, the paths that are seeded once were part of the version.
-    private Optional<ProjectMount> findOlderVersion(
+    /// The image of a deployed mount without a shipment includes the paths that are seeded once.
+    private Optional<ProjectMount> findVersionWithSeeds(
             Bind bind, Path root, String volume, BindImage image) {
         return !image.seeds().isEmpty()
                         && image.seeds().stream().allMatch(Files::isReadable)
@@ -207,23 +204,6 @@ final class MergedSources {
                 .map(path ->
                         Path.of(ProjectMount.CONTENT).resolve(root.relativize(path)).toString())
                 .toList();
-    }
-
-    /// An older node removes whatever a version lacks. Version 0.3.0 never asked it to update a data volume.
-    private void requireSafeMerge(Bind bind, Path root, String volume) {
-        if (state.isOnOlderNode(volume)
-                && ProjectMount.isDataVolume(volume)
-                && bind.declared() == null
-                && Files.isDirectory(root)
-                && state.deployed(volume)
-                        .anyMatch(each ->
-                                !each.image().isEmpty() && !versions.isFromHere(bind, each))) {
-            throw bind.invalid(
-                            BindProblem.OLD_NODE,
-                            root,
-                            "was deployed from another checkout, and its node would remove the files that this one lacks")
-                    .withRemedy("belt upgrade");
-        }
     }
 
     /// Whether another service or a command has since put other files into the volume.

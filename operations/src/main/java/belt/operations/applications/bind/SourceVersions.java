@@ -34,15 +34,7 @@ record SourceVersions(
         Consumer<String> notices) {
     /// Packs a large source.
     BindImage format(BindImage image) {
-        return image.tree().isLarge() && canPack() ? image.packed(List.of()) : image;
-    }
-
-    /// Once packed images are in use, an older node that joins does not change any version.
-    private boolean canPack() {
-        return state.services().values().stream()
-                        .flatMap(spec -> spec.container().projectMounts().stream())
-                        .anyMatch(each -> FileIndex.isPacked(each.image()))
-                || state.stored().supportsPacks();
+        return image.tree().isLarge()  ? image.packed(List.of()) : image;
     }
 
     /// Like {@link #format}, and adds the {@link KeptFiles} of the previous version.
@@ -71,7 +63,7 @@ record SourceVersions(
                 new KeptFiles(
                         bind.project(), local.tree(), previous, isFromHere(bind, previous), exempt);
         List<FileIndex.Entry> kept = findIndex(previous).map(selection::among).orElse(List.of());
-        if (kept.isEmpty() || !canPack()) {
+        if (kept.isEmpty() ) {
             return image;
         }
         List<String> names =

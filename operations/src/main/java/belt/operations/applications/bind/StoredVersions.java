@@ -14,11 +14,6 @@ public interface StoredVersions {
         return Optional.empty();
     }
 
-    /// Whether the nodes read packed images.
-    default boolean supportsPacks() {
-        return true;
-    }
-
     /// The mounts in a project's saved releases, which outlast `compose down`; the most recent first.
     default List<ProjectMount> released(String project) {
         return List.of();

@@ -546,19 +546,6 @@ class BindPlanTest {
     }
 
     @Test
-    void anOlderNodeGetsNoVersionThatWouldRemoveAnotherCheckoutsFiles() throws IOException {
-        write("data/photo", "x");
-        BindPlan first = plan("./data:/a");
-        Set<String> volumes = Set.of("shop_bind-data-data");
-        state = new BindState(first.services(), volumes, volumes, Set.of());
-        project = Files.createDirectory(temporary.resolve("ci"));
-        assertThat(shipped(plan("./data:/a", "./data:/b"))).containsOnly(shipped(first).getFirst());
-
-        write("data/README", "x");
-        assertThatThrownBy(() -> plan("./data:/a")).hasMessageContaining("would remove");
-    }
-
-    @Test
     void aRunningProjectDoesNotInheritTheVolumeOfOneThatWasRemoved() throws IOException {
         write("conf", "x");
         BindPlan shop = composePlan("shop", "./conf:/conf:ro");
