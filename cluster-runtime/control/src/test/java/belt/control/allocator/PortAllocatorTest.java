@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import belt.control.Specs;
 import belt.control.SteppedCluster;
+import belt.control.migration.StateMigration;
 import belt.control.ops.ServiceOps;
 import belt.control.problem.ControlProblem;
 import belt.core.RandomId;
@@ -55,7 +56,9 @@ class PortAllocatorTest {
     void aReleasedNumberGoesToAnotherServiceOnlyWhenNoneIsUnused() {
         var services =
                 new ServiceOps(cluster.store, cluster.log, PortAllocator::choose, cluster.clock);
-        services.remove(create(spec("older", ingress(80, 0))).id());
+        Service unrecorded = create(spec("older", ingress(80, 0)));
+        StateMigration.run(cluster.store, cluster.log);
+        services.remove(unrecorded.id());
         services.remove(services.create(spec("web", ingress(80, 0))));
 
         assertThat(choose(spec("db", ingress(5432, 0)))).containsExactly(ingress(5432, 30_002));

@@ -7,6 +7,7 @@ import belt.api.TaskMessage.FileRequest;
 import belt.control.Specs;
 import belt.control.SteppedCluster;
 import belt.control.ops.FileOps;
+import belt.control.ops.ResourceOps;
 import belt.core.Bytes;
 import belt.core.codec.RecordCodec;
 import belt.model.Cluster;
@@ -14,9 +15,11 @@ import belt.model.FileKind;
 import belt.model.FileReference;
 import belt.model.FileSpec;
 import belt.model.Node;
+import belt.model.ResourceChange;
 import belt.model.ServiceId;
 import belt.model.Task;
 import belt.model.TaskState;
+import belt.model.state.AutoscalerCredentials;
 import belt.store.Action;
 import java.util.List;
 import java.util.Map;
@@ -76,9 +79,11 @@ class FileDispatcherTest {
     @Test
     void givesBeltsCredentialsOnlyToItsOwnService() {
         String name = "belt-autoscale-0123456789ab";
-        String id =
-                new FileOps(cluster.store, cluster.log)
-                        .create(new FileSpec(FileKind.SECRET, name, Map.of(), "", CONTENT));
+        var resources = new ResourceOps(cluster.store, cluster.log);
+        resources.apply(
+                ResourceChange.put(AutoscalerCredentials.KIND, name, 0, new AutoscalerCredentials())
+                        .withSecret(CONTENT));
+        String id = resources.find(AutoscalerCredentials.KIND, name).orElseThrow().secretId();
         var secret = new FileReference(id, name, "a", "0", "0", 0400);
         ServiceId own =
                 cluster.create(Specs.withSecrets(Specs.replicated("belt-autoscale", 1), secret));

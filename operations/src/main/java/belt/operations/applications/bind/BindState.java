@@ -190,5 +190,4 @@ public record BindState(
     boolean exists(String volume) {
         return populated.contains(volume) || findDeployed(volume).isPresent();
     }
-
 }

@@ -16,7 +16,6 @@ final class ManagerVersions implements StoredVersions {
     private final ClusterClient manager;
     private final Map<String, Optional<FileIndex>> indexes = new HashMap<>();
     private final Map<String, List<ProjectMount>> releases = new HashMap<>();
-    
 
     ManagerVersions(ClusterClient manager) {
         this.manager = manager;

@@ -122,7 +122,7 @@ final class MergedSources {
                                 findVersionWithSeeds(bind, root, volume, image)
                                         .filter(each ->
                                                 each.dataPaths().equals(inVolume(root, declared))));
-        
+
         String version = unchanged.map(ProjectMount::image).orElseGet(image::reference);
         sources.add(
                 new BindPlan.Source(

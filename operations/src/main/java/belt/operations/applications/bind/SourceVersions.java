@@ -34,7 +34,7 @@ record SourceVersions(
         Consumer<String> notices) {
     /// Packs a large source.
     BindImage format(BindImage image) {
-        return image.tree().isLarge()  ? image.packed(List.of()) : image;
+        return image.tree().isLarge() ? image.packed(List.of()) : image;
     }
 
     /// Like {@link #format}, and adds the {@link KeptFiles} of the previous version.
@@ -63,7 +63,7 @@ record SourceVersions(
                 new KeptFiles(
                         bind.project(), local.tree(), previous, isFromHere(bind, previous), exempt);
         List<FileIndex.Entry> kept = findIndex(previous).map(selection::among).orElse(List.of());
-        if (kept.isEmpty() ) {
+        if (kept.isEmpty()) {
             return image;
         }
         List<String> names =
