@@ -18,7 +18,7 @@ public sealed interface VolumeMessage extends Message {
 
     /// ↓ Answers a {@link VolumeReport}.
     ///
-    /// @param stored false if the report is to be repeated later, because a manager is too old for it or a claim changed meanwhile
+    /// @param stored false if the report is to be repeated later, because a claim changed meanwhile
     /// @param claims those that name this node or one of its volumes
     /// @param conflicts by volume: why no task may start until the operator has chosen a copy
     record VolumeClaims(

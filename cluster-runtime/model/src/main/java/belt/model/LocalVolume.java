@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /// @param identity null if it has never been claimed
 /// @param superseded whether the node has learned that another copy replaced this one
 /// @param conflicts those of the last update, if the volume replaces a bind mount
-/// @param bind null unless the volume replaces a bind mount and has been filled, and on older nodes
+/// @param bind null unless the volume replaces a bind mount and has been filled
 public record LocalVolume(
         String name,
         boolean empty,
