@@ -130,7 +130,7 @@ class UpdateIntentTest {
     }
 
     @Test
-    void aClientThatDoesNotKnowTheDialectCanTurnAProjectIntoAStack() throws IOException {
+    void theDialectStaysUntilAClientRemovesIt() throws IOException {
         create(
                 "/services",
                 "{'Name':'web','TaskTemplate':{'ContainerSpec':{'Image':'x','TaskOptions':['keep-unhealthy']}}}");
@@ -140,6 +140,9 @@ class UpdateIntentTest {
         update(
                 "/services/web",
                 spec -> spec.remove("TaskTemplate", "ContainerSpec", "TaskOptions"));
+        assertThat(get("/services/web").object("Spec").text("Dialect")).isEqualTo("compose");
+
+        update("/services/web", spec -> spec.remove("Dialect"));
         assertThat(get("/services/web").object("Spec").has("Dialect")).isFalse();
     }
 
