@@ -6,7 +6,6 @@ import belt.core.json.JsonObject;
 import belt.core.json.JsonReader;
 import belt.core.testkit.BeltClasses;
 import belt.model.ServiceSpec;
-import belt.spec.json.Fields;
 import belt.spec.json.SpecCodec;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaCodeUnit;
@@ -35,7 +34,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// fetches or inspects a map of untyped values. Building such a map for a command's output is allowed.
 class UntypedJsonArchitectureTest {
     private static final List<Class<?>> UNTYPED =
-            List.of(JsonObject.class, JsonReader.class, Fields.class);
+            List.of(JsonObject.class, JsonReader.class);
 
     /// Packages and classes, one per line, grouped by the reason for the exception.
     private static List<String> allowed() throws IOException {

@@ -4,7 +4,6 @@ import belt.core.BeltException;
 import belt.core.json.JsonObject;
 import belt.model.NodeDescription;
 import belt.spec.ApiError;
-import belt.spec.json.Fields;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.function.Function;
@@ -40,9 +39,9 @@ final class ApiValues {
     }
 
     /// Reads a part of a response with the shared codec.
-    static <T> T read(JsonObject json, Function<Fields, T> reader) {
+    static <T> T read(JsonObject json, Function<JsonObject, T> reader) {
         try {
-            return reader.apply(Fields.ofResponse(json.members()));
+            return reader.apply(json);
         } catch (ApiError e) {
             throw new BeltException.OperationFailed(
                             ClientProblem.NOT_UNDERSTOOD,

@@ -13,6 +13,7 @@ import belt.api.MessageCodec;
 import belt.api.SessionMessage;
 import belt.api.TaskMessage;
 import belt.core.RandomId;
+import belt.core.json.JsonObject;
 import belt.daemon.testkit.Await;
 import belt.daemon.testkit.TestCluster;
 import belt.daemon.testkit.TestNode;
@@ -35,7 +36,6 @@ import belt.pki.CertificateRequest;
 import belt.pki.JoinToken;
 import belt.pki.NodeIdentity;
 import belt.pki.tls.TokenCheck;
-import belt.spec.json.Fields;
 import belt.spec.json.ServiceSpecJson;
 import belt.store.Action;
 import belt.store.SoftChange;
@@ -64,7 +64,7 @@ class WorkerIsolationTest {
 
     private final TestNode one = cluster.node("node1");
 
-    private static Fields json(String text) {
+    private static JsonObject json(String text) {
         return JsonBodies.parse(text.getBytes(StandardCharsets.UTF_8));
     }
 

@@ -1,7 +1,8 @@
 package belt.http;
 
 import belt.core.LoopWork;
-import belt.http.json.Json;
+import belt.core.json.JsonObject;
+import belt.http.json.JsonBodies;
 import belt.http.relay.Engine;
 import belt.http.relay.EnginePassThrough;
 import belt.http.relay.EngineRights;
@@ -118,7 +119,7 @@ public final class DockerApi {
     private void version(Exchange exchange) {
         var document =
                 new VersionDocument(beltVersion, ApiVersion.MAX, ApiVersion.MIN)
-                        .merge(engine.find("/version").orElse(new Json.Null()));
-        exchange.send(200, "application/json", document.bytes());
+                        .merge(engine.find("/version").orElseGet(JsonObject::empty));
+        exchange.send(200, "application/json", JsonBodies.document(document));
     }
 }

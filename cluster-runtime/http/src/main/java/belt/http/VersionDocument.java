@@ -1,61 +1,46 @@
 package belt.http;
 
-import belt.http.json.Json;
+import belt.core.json.JsonObject;
 import belt.http.server.ApiVersion;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /// The response to `GET /version`: the engine's if there is one, with beltd's range of API versions, and belt as the
 /// first component.
 record VersionDocument(String beltVersion, ApiVersion max, ApiVersion min) {
-    Json merge(Json engine) {
-        Map<String, Json> members = new LinkedHashMap<>(own());
-        List<Json> components = new ArrayList<>();
-        components.add(component());
-        if (engine instanceof Json.Obj theirs) {
-            members.putAll(theirs.members());
-            if (theirs.members().get("Components") instanceof Json.Arr list) {
-                components.addAll(list.elements());
-            }
-        }
-        members.put("Platform", object("Name", new Json.Text("belt " + beltVersion)));
-        members.put("Components", new Json.Arr(components));
-        members.put("ApiVersion", new Json.Text(max.toString()));
-        members.put("MinAPIVersion", new Json.Text(min.toString()));
-        return new Json.Obj(members);
+    JsonObject merge(JsonObject engine) {
+        JsonObject merged = own();
+        engine.members().forEach((name, value) -> merged.put(value, name));
+        var components = new ArrayList<@Nullable Object>(engine.list("Components"));
+        components.addFirst(component());
+        return merged.put(Map.of("Name", "belt " + beltVersion), "Platform")
+                .put(components, "Components")
+                .put(max.toString(), "ApiVersion")
+                .put(min.toString(), "MinAPIVersion");
     }
 
     /// The response of a node without an engine.
-    private Map<String, Json> own() {
-        Map<String, Json> members = new LinkedHashMap<>();
-        members.put("Platform", new Json.Null()); // reserves its place as the first member
-        members.put("Version", new Json.Text(beltVersion));
-        members.put("ApiVersion", new Json.Null());
-        members.put("MinAPIVersion", new Json.Null());
-        members.put("GitCommit", new Json.Text(""));
-        members.put("GoVersion", new Json.Text(""));
-        members.put("Os", new Json.Text("linux"));
-        members.put("Arch", new Json.Text(architecture()));
-        members.put("KernelVersion", new Json.Text(System.getProperty("os.version", "")));
-        return members;
+    private JsonObject own() {
+        return JsonObject.empty()
+                .put(null, "Platform") // reserves its place as the first member
+                .put(beltVersion, "Version")
+                .put(null, "ApiVersion")
+                .put(null, "MinAPIVersion")
+                .put("", "GitCommit")
+                .put("", "GoVersion")
+                .put("linux", "Os")
+                .put(architecture(), "Arch")
+                .put(System.getProperty("os.version", ""), "KernelVersion");
     }
 
-    private Json component() {
-        Map<String, Json> details = new LinkedHashMap<>();
-        details.put("ApiVersion", new Json.Text(max.toString()));
-        details.put("MinAPIVersion", new Json.Text(min.toString()));
-        details.put("Runtime", new Json.Text("Java " + Runtime.version()));
-        Map<String, Json> members = new LinkedHashMap<>();
-        members.put("Name", new Json.Text("belt"));
-        members.put("Version", new Json.Text(beltVersion));
-        members.put("Details", new Json.Obj(details));
-        return new Json.Obj(members);
-    }
-
-    private static Json object(String name, Json value) {
-        return new Json.Obj(Map.of(name, value));
+    private JsonObject component() {
+        return JsonObject.empty()
+                .put("belt", "Name")
+                .put(beltVersion, "Version")
+                .put(max.toString(), "Details", "ApiVersion")
+                .put(min.toString(), "Details", "MinAPIVersion")
+                .put("Java " + Runtime.version(), "Details", "Runtime");
     }
 
     /// Go's name of the processor architecture, as Docker reports it.

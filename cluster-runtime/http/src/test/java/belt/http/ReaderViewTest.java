@@ -2,7 +2,7 @@ package belt.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import belt.http.json.Json;
+import belt.core.json.JsonObject;
 import belt.http.relay.Engine;
 import belt.http.relay.LeaderForwarder;
 import belt.http.server.ApiServer;
@@ -106,7 +106,7 @@ class ReaderViewTest {
         body = document + "\n";
         String seen = get("read", path);
         assertThat(seen).contains("kept").doesNotContain("marked");
-        assertThat(Json.parse(seen.getBytes(StandardCharsets.UTF_8))).isNotNull();
+        assertThat(JsonObject.parseAny(seen.getBytes(StandardCharsets.UTF_8))).isNotNull();
         assertThat(get("deploy", path)).contains("marked");
     }
 

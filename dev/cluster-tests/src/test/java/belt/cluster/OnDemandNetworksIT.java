@@ -2,7 +2,7 @@ package belt.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import belt.http.json.Json;
+import belt.core.json.JsonObject;
 import belt.linux.Command;
 import belt.simulator.ManagerApi;
 import belt.simulator.SimulationFailed;
@@ -255,8 +255,8 @@ class OnDemandNetworksIT {
     @Test
     @Order(9)
     void diagnosisReportsThatItSkipsPublishedPorts() throws Exception {
-        assertThat(at(api.send("GET", "/belt/v1/diagnosis/ways?seconds=1", ""), "PortsSkipped"))
-                .isEqualTo(new Json.Bool(true));
+        assertThat(api.send("GET", "/belt/v1/diagnosis/ways?seconds=1", "").flag("PortsSkipped"))
+                .isTrue();
     }
 
     @Test
@@ -377,12 +377,8 @@ class OnDemandNetworksIT {
 
     private void create(String name, String node, int port) throws Exception {
         api.send("POST", "/v1.45/services/create", spec(name, node, port));
-        for (Json each :
-                items(
-                        at(
-                                api.send("GET", "/v1.45/services/" + name, ""),
-                                "Endpoint",
-                                "VirtualIPs"))) {
+        for (JsonObject each :
+                api.send("GET", "/v1.45/services/" + name, "").objects("Endpoint", "VirtualIPs")) {
             if (text(each, "NetworkID").equals(network)) {
                 virtual.put(name, text(each, "Addr").replaceFirst("/.*", ""));
             }
@@ -404,35 +400,16 @@ class OnDemandNetworksIT {
                 List.of("running"));
     }
 
-    private List<Json> list(String path) {
+    private List<JsonObject> list(String path) {
         try {
-            return items(api.send("GET", "/v1.45/" + path, ""));
+            return api.list("/v1.45/" + path);
         } catch (IOException | SimulationFailed e) {
             throw new AssertionError(e);
         }
     }
 
-    private static List<Json> items(Json json) {
-        return json instanceof Json.Arr(var all) ? all : List.of();
-    }
-
-    private static Json at(Json json, String... path) {
-        Json found = json;
-        for (String name : path) {
-            found =
-                    Objects.requireNonNull(
-                            found instanceof Json.Obj(var members) ? members.get(name) : null,
-                            name);
-        }
-        return found;
-    }
-
-    static String text(Json json, String... path) {
-        return switch (at(json, path)) {
-            case Json.Text(var text) -> text;
-            case Json.Num(var digits) -> digits;
-            default -> throw new AssertionError(json);
-        };
+    static String text(JsonObject json, String... path) {
+        return Objects.requireNonNull(json.find(path), () -> String.join(".", path)).toString();
     }
 
     // ---- traffic ----

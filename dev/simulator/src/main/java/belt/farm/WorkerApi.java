@@ -1,16 +1,15 @@
 package belt.farm;
 
 import belt.core.Secret;
+import belt.core.json.JsonObject;
 import belt.daemon.membership.ClusterNode;
 import belt.farm.HttpConnection.Request;
 import belt.farm.HttpConnection.Response;
-import belt.http.json.Json;
 import belt.http.swarm.node.LocalNode;
 import belt.model.Availability;
 import belt.pki.NodeIdentity;
 import java.io.IOException;
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -155,9 +154,8 @@ record WorkerApi(ClusterNode node, SimulatedRuntime runtime) implements HttpConn
     }
 
     private Response join(String body) throws IOException, InterruptedException {
-        if (!(Json.parse(body.getBytes(StandardCharsets.UTF_8)) instanceof Json.Obj(var request)
-                && request.get("RemoteAddrs") instanceof Json.Arr(var managers)
-                && request.get("JoinToken") instanceof Json.Text(var token))) {
+        JsonObject request = JsonObject.parse(body);
+ if (!request.has("RemoteAddrs") || !(request.find("JoinToken") instanceof String token)) {
             return new Response(
                     400, "", Map.of("message", "the request has no token or no managers"));
         }
@@ -167,10 +165,7 @@ record WorkerApi(ClusterNode node, SimulatedRuntime runtime) implements HttpConn
                                 "",
                                 "",
                                 "",
-                                managers.stream()
-                                        .map(each ->
-                                                each instanceof Json.Text(var text) ? text : "")
-                                        .toList(),
+                                request.texts("RemoteAddrs"),
                                 Secret.of(token),
                                 Availability.ACTIVE));
         return Response.ok(Map.of());

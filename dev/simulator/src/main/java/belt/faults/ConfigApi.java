@@ -1,6 +1,6 @@
 package belt.faults;
 
-import belt.http.json.Json;
+import belt.core.json.JsonObject;
 import belt.simulator.SimulationFailed;
 import belt.simulator.UnixHttp;
 import java.io.IOException;
@@ -26,9 +26,7 @@ final class ConfigApi {
 
     /// Changes a config if nobody else has since it was read.
     void change(String name, long value) throws IOException, SimulationFailed {
-        Json version =
-                member(member(http.send("GET", CONFIGS + "/" + name, ""), "Version"), "Index");
-        if (!(version instanceof Json.Num(var index))) {
+        if (!(http.send("GET", CONFIGS + "/" + name, "").find("Version", "Index") instanceof Long index)) {
             throw new SimulationFailed(name + " has no version");
         }
         http.send("POST", CONFIGS + "/" + name + "/update?version=" + index, spec(name, value));
@@ -40,15 +38,9 @@ final class ConfigApi {
 
     /// Values by name.
     Map<String, Long> all() throws IOException, SimulationFailed {
-        if (!(http.send("GET", CONFIGS, "") instanceof Json.Arr(var configs))) {
-            throw new SimulationFailed("the list of configs is none");
-        }
         var values = new HashMap<String, Long>();
-        for (Json config : configs) {
-            Json spec = member(config, "Spec");
-            values.put(
-                    text(member(spec, "Name")),
-                    Long.valueOf(text(member(member(spec, "Labels"), "value"))));
+        for (JsonObject config : http.list(CONFIGS)) {
+            values.put(config.text("Spec", "Name"), Long.valueOf(config.text("Spec", "Labels", "value")));
         }
         return values;
     }
@@ -56,20 +48,5 @@ final class ConfigApi {
     private static String spec(String name, long value) {
         return "{\"Name\":\"%s\",\"Labels\":{\"value\":\"%d\"},\"Data\":\"eA==\"}"
                 .formatted(name, value);
-    }
-
-    private static Json member(Json json, String name) throws SimulationFailed {
-        Json found = json instanceof Json.Obj(var members) ? members.get(name) : null;
-        if (found == null) {
-            throw new SimulationFailed("an answer has no " + name);
-        }
-        return found;
-    }
-
-    private static String text(Json json) throws SimulationFailed {
-        if (json instanceof Json.Text(var value)) {
-            return value;
-        }
-        throw new SimulationFailed("an answer has no text where one is due");
     }
 }

@@ -1,6 +1,5 @@
 package belt.faults;
 
-import belt.http.json.Json;
 import belt.simulator.SimulationFailed;
 import belt.simulator.UnixHttp;
 import java.io.IOException;
@@ -37,22 +36,9 @@ record ProcessService(int slots) {
     /// The ids of the tasks that are to run.
     Set<String> wanted(UnixHttp http) throws IOException, SimulationFailed {
         String filters = "{\"service\":[\"" + NAME + "\"],\"desired-state\":[\"running\"]}";
-        Json tasks =
-                http.send(
-                        "GET",
-                        "/v1.45/tasks?filters="
-                                + URLEncoder.encode(filters, StandardCharsets.UTF_8),
-                        "");
         var ids = new HashSet<String>();
-        if (tasks instanceof Json.Arr(var all)) {
-            for (Json task : all) {
-                if (task instanceof Json.Obj(var members)
-                        && members.get("ID") instanceof Json.Text(var id)) {
-                    ids.add(id);
-                }
-            }
-        }
-        return ids;
+ http.list("/v1.45/tasks?filters=" + URLEncoder.encode(filters, StandardCharsets.UTF_8)).forEach(task -> ids.add(task.text("ID")));
+ return ids;
     }
 
     /// The ids of the tasks that have a process, by slot.

@@ -1,10 +1,11 @@
 package belt.simulator;
 
-import belt.http.json.Json;
+import belt.core.json.JsonObject;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
@@ -57,7 +58,7 @@ public final class ManagerApi {
 
     /// @param role `Worker` or `Manager`
     public String token(String role) throws IOException, SimulationFailed {
-        return text(member(member(http.send("GET", "/v1.45/swarm", ""), "JoinTokens"), role));
+        return http.send("GET", "/v1.45/swarm", "").object("JoinTokens").text(role);
     }
 
     /// Reads the list of services, as `docker service ls` does.
@@ -75,7 +76,7 @@ public final class ManagerApi {
     }
 
     private long version(String object) throws IOException, SimulationFailed {
-        return number(member(member(http.send("GET", "/v1.45/" + object, ""), "Version"), "Index"));
+        return http.send("GET", "/v1.45/" + object, "").object("Version").number("Index");
     }
 
     /// Makes the network of {@link SimulatedService}, and an ingress network that is as large.
@@ -93,7 +94,7 @@ public final class ManagerApi {
 
     /// @return the service's id
     String create(SimulatedService service) throws IOException, SimulationFailed {
-        return text(member(http.send("POST", "/v1.45/services/create", service.json()), "ID"));
+        return http.send("POST", "/v1.45/services/create", service.json()).text("ID");
     }
 
     void update(SimulatedService service) throws IOException, SimulationFailed {
@@ -133,21 +134,18 @@ public final class ManagerApi {
     long running(String service) throws IOException, SimulationFailed {
         String filters =
                 URLEncoder.encode("{\"id\":[\"" + service + "\"]}", StandardCharsets.UTF_8);
-        Json answer = http.send("GET", "/v1.45/services?status=true&filters=" + filters, "");
-        return answer instanceof Json.Arr(var services) && services.size() == 1
-                ? number(member(member(services.getFirst(), "ServiceStatus"), "RunningTasks"))
+        List<JsonObject> services = http.list("/v1.45/services?status=true&filters=" + filters);
+        return  services.size() == 1
+                ? services.getFirst().object("ServiceStatus").number("RunningTasks")
                 : -1;
     }
 
     long term() throws IOException, SimulationFailed {
-        return number(member(http.send("GET", "/belt/v1/raft", ""), "Term"));
+        return http.send("GET", "/belt/v1/raft", "").number("Term");
     }
 
     public boolean leads() throws IOException, SimulationFailed {
-        Json raft = http.send("GET", "/belt/v1/raft", "");
-        return raft instanceof Json.Obj(var members)
-                && members.get("Role") instanceof Json.Text(var role)
-                && role.equals("leader");
+        return http.send("GET", "/belt/v1/raft", "").text("Role").equals("leader");
     }
 
     /// A manager's progress in the log.
@@ -157,30 +155,8 @@ public final class ManagerApi {
     record LogPosition(long entries, long bytes) {}
 
     LogPosition log() throws IOException, SimulationFailed {
-        Json raft = http.send("GET", "/belt/v1/raft", "");
+        JsonObject raft = http.send("GET", "/belt/v1/raft", "");
         return new LogPosition(
-                number(member(raft, "Applied")), number(member(raft, "AppliedBytes")));
-    }
-
-    private static Json member(Json json, String name) throws SimulationFailed {
-        Json found = json instanceof Json.Obj(var members) ? members.get(name) : null;
-        if (found == null) {
-            throw new SimulationFailed("an answer has no " + name);
-        }
-        return found;
-    }
-
-    private static String text(Json json) throws SimulationFailed {
-        if (json instanceof Json.Text(var value)) {
-            return value;
-        }
-        throw new SimulationFailed("an answer has no text where one is due");
-    }
-
-    private static long number(Json json) throws SimulationFailed {
-        if (json instanceof Json.Num(var digits)) {
-            return Long.parseLong(digits);
-        }
-        throw new SimulationFailed("an answer has no number where one is due");
+                raft.number("Applied"), raft.number("AppliedBytes"));
     }
 }

@@ -1,6 +1,6 @@
 package belt.simulator;
 
-import belt.http.json.Json;
+import belt.core.json.JsonObject;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.UnixDomainSocketAddress;
@@ -9,19 +9,26 @@ import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
 
 /// Requests to a manager over its Unix socket: one connection per request, which is sufficient for a benchmark.
 public record UnixHttp(Path socket) {
     private static final int STATUS_LINE = 64;
 
     /// @param body a JSON document, or empty
-    /// @return the response's document; null if there is none
+    /// @return the response's object; an empty one if there is none
     /// @throws SimulationFailed if the response is not 2xx
-    public Json send(String method, String target, String body)
+    public JsonObject send(String method, String target, String body)
             throws IOException, SimulationFailed {
         byte[] answer =
                 answer(method + " " + target, exchange(method, target, body, Integer.MAX_VALUE));
-        return answer.length == 0 ? new Json.Null() : Json.parse(answer);
+        return answer.length > 0 && JsonObject.parseAny(answer) instanceof Map<?, ?> map ? JsonObject.of(map) : JsonObject.empty();
+    }
+
+    /// @throws SimulationFailed if the response is not 2xx
+    public List<JsonObject> list(String target) throws IOException, SimulationFailed {
+        return JsonObject.parseList(answer("GET " + target, exchange("GET", target, "", Integer.MAX_VALUE)));
     }
 
     String text(String target) throws IOException, SimulationFailed {

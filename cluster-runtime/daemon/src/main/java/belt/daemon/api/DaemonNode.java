@@ -7,6 +7,7 @@ import belt.api.SessionMessage;
 import belt.api.SessionMessage.ManagerAddress;
 import belt.core.BeltException;
 import belt.core.Secret;
+import belt.core.json.JsonObject;
 import belt.daemon.config.DaemonProblem;
 import belt.daemon.config.HostPort;
 import belt.daemon.config.OwnAddresses;
@@ -15,7 +16,6 @@ import belt.daemon.membership.LocalState;
 import belt.daemon.membership.ManagerRole;
 import belt.daemon.membership.WorkerRole;
 import belt.http.dto.MetricsText;
-import belt.http.json.Json;
 import belt.http.swarm.node.ClusterImages;
 import belt.http.swarm.node.Diagnosis;
 import belt.http.swarm.node.LocalNode;
@@ -269,39 +269,35 @@ public final class DaemonNode implements LocalNode {
     }
 
     @Override
-    public Json raft() {
-        var members = new LinkedHashMap<String, Json>();
+    public JsonObject raft() {
+        var members = new LinkedHashMap<String, Object>();
         node.manager()
                 .ifPresent(activeRole -> {
                     RaftStatus status = activeRole.raft().status();
                     members.put(
                             "Role",
-                            new Json.Text(status.role().name().toLowerCase(java.util.Locale.ROOT)));
+                            status.role().name().toLowerCase(java.util.Locale.ROOT));
                     members.put(
                             "Leader",
-                            new Json.Text(status.leader() == null ? "" : status.leader().value()));
-                    members.put("Term", number(status.position().term()));
-                    members.put("Committed", number(status.position().committed()));
-                    members.put("Applied", number(status.position().applied()));
-                    members.put("AppliedBytes", number(status.position().appliedBytes()));
-                    members.put("DiskBytes", number(status.position().diskBytes()));
+                            status.leader() == null ? "" : status.leader().value());
+                    members.put("Term", status.position().term());
+                    members.put("Committed", status.position().committed());
+                    members.put("Applied", status.position().applied());
+                    members.put("AppliedBytes", status.position().appliedBytes());
+                    members.put("DiskBytes", status.position().diskBytes());
                     members.put(
                             "Peers",
-                            new Json.Arr(status.peers().stream().map(DaemonNode::peer).toList()));
+                            status.peers().stream().map(DaemonNode::peer).toList());
                 });
-        return new Json.Obj(members);
+        return JsonObject.of(members);
     }
 
-    private static Json peer(RaftStatus.Peer peer) {
-        return new Json.Obj(
+    private static Map<String, Object> peer(RaftStatus.Peer peer) {
+        return 
                 Map.of(
-                        "ID", new Json.Text(peer.id().value()),
-                        "Addr", new Json.Text(peer.address()),
-                        "Reachable", new Json.Bool(peer.reachable())));
-    }
-
-    private static Json number(long value) {
-        return new Json.Num(Long.toString(value));
+                        "ID", peer.id().value(),
+                        "Addr", peer.address(),
+                        "Reachable", peer.reachable());
     }
 
     @Override

@@ -4,6 +4,7 @@ import belt.api.CertificateMessage;
 import belt.control.ops.ResourceOps;
 import belt.core.BeltException;
 import belt.core.Secret;
+import belt.core.json.JsonObject;
 import belt.daemon.config.DaemonProblem;
 import belt.http.json.JsonBodies;
 import belt.model.StoredResource;
@@ -16,7 +17,6 @@ import belt.pki.OperatorCa;
 import belt.pki.Pem;
 import belt.pki.Validity;
 import belt.spec.ApiError;
-import belt.spec.json.Fields;
 import belt.store.Store;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -106,7 +106,7 @@ public record ApiCertificateIssuer(Store store, ResourceOps resources, InstantSo
                 try (var in =
                         new InflaterInputStream(
                                 new ByteArrayInputStream(resources.secret(part).toArray()))) {
-                    Fields entries = JsonBodies.parse(in.readAllBytes());
+                    JsonObject entries = JsonBodies.parse(in.readAllBytes());
                     Stream.of(ROOT, KEY)
                             .filter(name -> !entries.text(name).isEmpty())
                             .forEach(name -> files.put(name, entries.text(name)));

@@ -2,6 +2,7 @@ package belt.daemon.trust;
 
 import belt.api.CertificateMessage;
 import belt.core.BeltException;
+import belt.core.json.JsonObject;
 import belt.http.json.JsonBodies;
 import belt.model.NodeId;
 import belt.model.StoredResource;
@@ -9,7 +10,6 @@ import belt.model.state.MirrorPart;
 import belt.pki.CertificateRequest;
 import belt.pki.OperatorCa;
 import belt.spec.ApiError;
-import belt.spec.json.Fields;
 import belt.store.Store;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -119,10 +119,10 @@ public final class EnrollmentServer {
         try (var in =
                 new InflaterInputStream(
                         new ByteArrayInputStream(issuer.resources().secret(part).toArray()))) {
-            Fields entries = JsonBodies.parse(in.readAllBytes());
+            JsonObject entries = JsonBodies.parse(in.readAllBytes());
             for (String key : entries.names()) {
                 if (key.startsWith(MACHINE_ENTRY)) {
-                    Fields line =
+                    JsonObject line =
                             JsonBodies.parse(entries.text(key).getBytes(StandardCharsets.UTF_8));
                     var addresses = new ArrayList<>(line.texts("addresses"));
                     if (!addresses.isEmpty()

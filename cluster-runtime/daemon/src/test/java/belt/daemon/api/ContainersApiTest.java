@@ -3,6 +3,7 @@ package belt.daemon.api;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import belt.core.json.JsonObject;
 import belt.daemon.testkit.Await;
 import belt.daemon.testkit.TestCluster;
 import belt.daemon.testkit.TestNode;
@@ -11,7 +12,6 @@ import belt.http.testkit.RawClient;
 import belt.http.testkit.ScriptedEngine;
 import belt.model.AttachedContainer;
 import belt.model.Network;
-import belt.spec.json.Fields;
 import belt.spec.json.NetworkSpecJson;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -61,7 +61,7 @@ class ContainersApiTest {
         engine.close();
     }
 
-    private static Fields json(String text) {
+    private static JsonObject json(String text) {
         return JsonBodies.parse(text.replace('\'', '"').getBytes(UTF_8));
     }
 

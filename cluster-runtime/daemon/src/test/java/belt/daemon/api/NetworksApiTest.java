@@ -3,13 +3,13 @@ package belt.daemon.api;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import belt.core.json.JsonObject;
 import belt.daemon.testkit.TestCluster;
 import belt.daemon.testkit.TestNode;
 import belt.http.json.JsonBodies;
 import belt.http.testkit.RawClient;
 import belt.http.testkit.ScriptedEngine;
 import belt.model.Network;
-import belt.spec.json.Fields;
 import belt.spec.json.NetworkSpecJson;
 import belt.spec.json.ServiceSpecJson;
 import java.io.IOException;
@@ -46,7 +46,7 @@ class NetworksApiTest {
         engine.close();
     }
 
-    private static Fields json(String text) {
+    private static JsonObject json(String text) {
         return JsonBodies.parse(text.replace('\'', '"').getBytes(UTF_8));
     }
 

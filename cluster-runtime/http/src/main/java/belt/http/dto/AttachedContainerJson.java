@@ -1,9 +1,9 @@
 package belt.http.dto;
 
+import belt.core.json.JsonObject;
 import belt.model.AttachedContainer;
 import belt.model.NetworkAttachment;
 import belt.model.NodeId;
-import belt.spec.json.Fields;
 import belt.spec.json.JsonWriter;
 
 /// Reads and writes a container without a service, as sent between managers.
@@ -22,7 +22,7 @@ public final class AttachedContainerJson {
     }
 
     /// @throws belt.spec.ApiError 400 for malformed input
-    public static AttachedContainer read(Fields body) {
+    public static AttachedContainer read(JsonObject body) {
         return new AttachedContainer(
                 body.text("ID"),
                 new NodeId(body.text("NodeID")),

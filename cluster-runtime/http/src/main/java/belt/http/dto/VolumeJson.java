@@ -1,5 +1,6 @@
 package belt.http.dto;
 
+import belt.core.json.JsonObject;
 import belt.model.BindStatus;
 import belt.model.ComposeContainer;
 import belt.model.FileConflict;
@@ -10,7 +11,6 @@ import belt.model.VolumeIdentity;
 import belt.model.VolumeWriter;
 import belt.model.VolumeWriters;
 import belt.spec.ApiError;
-import belt.spec.json.Fields;
 import belt.spec.json.JsonWriter;
 import java.util.Locale;
 import java.util.TreeMap;
@@ -118,11 +118,11 @@ public final class VolumeJson {
     }
 
     /// Reads the member `Identity`; null if it is missing.
-    public static @Nullable VolumeIdentity readIdentity(Fields parent) {
+    public static @Nullable VolumeIdentity readIdentity(JsonObject parent) {
         if (!parent.has("Identity")) {
             return null;
         }
-        Fields fields = parent.object("Identity");
+        JsonObject fields = parent.object("Identity");
         var identity =
                 new VolumeIdentity(
                         fields.text("ID"), fields.text("Copy"), fields.number("Generation"));

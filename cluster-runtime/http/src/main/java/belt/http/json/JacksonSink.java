@@ -61,11 +61,6 @@ record JacksonSink(JsonGenerator out) implements JsonSink {
     }
 
     @Override
-    public void numeral(String digits) {
-        run(() -> out.writeNumber(digits));
-    }
-
-    @Override
     public void flag(boolean value) {
         run(() -> out.writeBoolean(value));
     }

@@ -1,7 +1,9 @@
 package belt.http.json;
 
+import belt.core.json.Json;
+import belt.core.json.JsonObject;
 import belt.spec.ApiError;
-import belt.spec.json.Fields;
+import belt.spec.json.GoJson;
 import belt.spec.json.JsonWriter;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
@@ -10,9 +12,9 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import java.nio.charset.StandardCharsets;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -24,43 +26,34 @@ public final class JsonBodies {
     private JsonBodies() {}
 
     /// @throws ApiError 400 if the body is not one JSON object
-    public static Fields parse(byte[] body) {
+    public static JsonObject parse(byte[] body) {
         if (body.length == 0) {
             throw ApiError.badRequest("invalid JSON: got EOF while reading request body");
         }
         try {
-            return switch (plain(Json.parse(body))) {
-                case null -> Fields.ofRequest(Map.of());
-                case Map<?, ?> members -> Fields.ofRequest(members);
+            return switch (JsonObject.parseAny(body)) {
+                case null -> GoJson.request(Map.of());
+                case Map<?, ?> members -> GoJson.request(members);
                 default -> throw ApiError.badRequest("invalid JSON: expected an object");
             };
         } catch (IOException e) {
             throw ApiError.badRequest(
-                    "invalid JSON: "
-                            + String.valueOf(e.getMessage())
-                                    .lines()
-                                    .findFirst()
-                                    .orElse("malformed"));
+                    "invalid JSON: " + e.getMessage());
         }
     }
 
-    private static @Nullable Object plain(Json json) {
-        return switch (json) {
-            case Json.Obj object -> {
-                var members = new LinkedHashMap<String, @Nullable Object>();
-                object.members().forEach((name, value) -> members.put(name, plain(value)));
-                yield members;
-            }
-            case Json.Arr array -> {
-                var elements = new ArrayList<@Nullable Object>();
-                array.elements().forEach(element -> elements.add(plain(element)));
-                yield elements;
-            }
-            case Json.Text text -> text.value();
-            case Json.Num number -> new Fields.Numeral(number.digits());
-            case Json.Bool flag -> flag.value();
-            case Json.Null _ -> null;
-        };
+    /// The object in a text; empty for anything else, so that the engine can report the error more precisely.
+    public static Optional<JsonObject> findObject(byte[] text) {
+        try {
+            return Optional.of(JsonObject.parse(text));
+        } catch (IOException _) {
+            return Optional.empty();
+        }
+    }
+
+    /// A {@link JsonObject}, map or list as a document with Go's trailing line feed.
+    public static byte[] document(@Nullable Object tree) {
+        return (Json.compact(tree) + "\n").getBytes(StandardCharsets.UTF_8);
     }
 
     /// One document with Go's trailing line feed.

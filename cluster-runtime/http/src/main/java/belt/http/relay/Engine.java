@@ -1,6 +1,6 @@
 package belt.http.relay;
 
-import belt.http.json.Json;
+import belt.core.json.JsonObject;
 import belt.http.server.ApiVersion;
 import belt.spec.ApiError;
 import java.io.ByteArrayOutputStream;
@@ -8,6 +8,8 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import org.apache.hc.core5.http.HttpResponse;
@@ -46,9 +48,19 @@ public final class Engine {
             return BufferUtil.toArray(body);
         }
 
-        /// The body as JSON.
-        public Json json() throws IOException {
-            return Json.parse(bytes());
+        /// The body as a JSON value.
+        public @Nullable Object value() throws IOException {
+            return JsonObject.parseAny(bytes());
+        }
+
+        /// The body as a JSON object; an empty one for another value.
+        public JsonObject json() throws IOException {
+            return value() instanceof Map<?, ?> map ? JsonObject.of(map) : JsonObject.empty();
+        }
+
+        /// The body as a list of JSON objects; an empty one for another value.
+        public List<JsonObject> objects() throws IOException {
+            return JsonObject.objectsIn(value());
         }
     }
 
@@ -75,17 +87,14 @@ public final class Engine {
             return last.versions();
         }
         Answer answer = get("/version");
-        Json json = answer.json();
+        JsonObject json = answer.json();
         Range versions = new Range(version(json, "MinAPIVersion"), version(json, "ApiVersion"));
         known = new Known(versions, System.nanoTime());
         return versions;
     }
 
-    private static ApiVersion version(Json document, String member) {
-        return document instanceof Json.Obj object
-                        && object.members().get(member) instanceof Json.Text text
-                ? ApiVersion.parse(text.value()).orElse(ApiVersion.MIN)
-                : ApiVersion.MIN;
+    private static ApiVersion version(JsonObject document, String member) {
+        return ApiVersion.parse(document.text(member)).orElse(ApiVersion.MIN);
     }
 
     /// Sends a GET for a path without an API version, and holds the response in memory.
@@ -172,13 +181,22 @@ public final class Engine {
     }
 
     /// Like {@link #get}, but empty if there is no engine, or its response is an error.
-    public Optional<Json> find(String target) {
+    public Optional<JsonObject> find(String target) {
+        return findValue(target).map(value -> value instanceof Map<?, ?> map ? JsonObject.of(map) : JsonObject.empty());
+    }
+
+    /// Like {@link #find}, for a list.
+    public List<JsonObject> list(String target) {
+        return JsonObject.objectsIn(findValue(target).orElse(null));
+    }
+
+    private Optional<Object> findValue(String target) {
         if (socket == null) {
             return Optional.empty();
         }
         try {
             Answer answer = get(target);
-            return answer.status() == 200 ? Optional.of(answer.json()) : Optional.empty();
+            return answer.status() == 200 ? Optional.ofNullable(answer.value()) : Optional.empty();
         } catch (IOException | ApiError e) {
             return Optional.empty();
         }

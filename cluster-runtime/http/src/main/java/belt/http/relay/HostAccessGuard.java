@@ -1,6 +1,5 @@
 package belt.http.relay;
 
-import belt.http.json.Json;
 import belt.http.server.ClientRights;
 import belt.http.server.Exchange;
 import belt.http.server.Permission;
@@ -49,10 +48,7 @@ public final class HostAccessGuard {
                             + ": the engine returned status "
                             + answer.status());
         }
-        if (answer.json() instanceof Json.Obj details
-                && details.members().get("Config") instanceof Json.Obj config
-                && config.members().get("Labels") instanceof Json.Obj labels
-                && labels.members().get(HostAccess.LABEL) instanceof Json.Text(String access)) {
+        if (answer.json().find("Config", "Labels", HostAccess.LABEL) instanceof String access) {
             throw new ApiError(
                     403,
                     "container %s has host access (%s): this request needs the role admin, but this operator has the role %s"

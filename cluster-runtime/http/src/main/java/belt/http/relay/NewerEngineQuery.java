@@ -1,6 +1,6 @@
 package belt.http.relay;
 
-import belt.http.json.Json;
+import belt.core.json.JsonObject;
 import belt.http.server.ApiVersion;
 import belt.http.server.Exchange;
 import java.io.IOException;
@@ -24,15 +24,10 @@ final class NewerEngineQuery {
             return exchange.rawQuery();
         }
         String text = exchange.query().text("filters");
-        Json sent =
-                text.isEmpty()
-                        ? new Json.Obj(Map.of())
-                        : Json.parse(text.getBytes(StandardCharsets.UTF_8));
-        if (!(sent instanceof Json.Obj filters)) {
+        if (!(JsonObject.parseAny((text.isEmpty() ? "{}" : text).getBytes(StandardCharsets.UTF_8)) instanceof Map<?, ?> filters)) {
             return exchange.rawQuery(); // the engine reports the error more precisely
         }
-        filters.members().put("all", new Json.Arr(List.of(new Json.Text("true"))));
-        String all = new String(filters.bytes(), StandardCharsets.UTF_8).strip();
+        String all = JsonObject.of(filters).put(List.of("true"), "all").toString();
         return "filters=" + URLEncoder.encode(all, StandardCharsets.UTF_8);
     }
 }

@@ -1,13 +1,12 @@
 package belt.http.relay;
 
-import belt.http.json.Json;
+import belt.core.json.JsonObject;
+import belt.http.json.JsonBodies;
 import belt.http.server.ApiVersion;
 import belt.http.server.Exchange;
 import belt.spec.ApiError;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -37,6 +36,8 @@ final class OlderEngine {
 
     /// A query parameter introduced in some version.
     private record Parameter(String method, Pattern path, int sinceMinor, String name) {}
+
+    private static final List<Object> ZERO_VALUES = List.of(Map.of(), List.of(), "", 0L, false);
 
     private static final String CREATE = "/containers/create";
     private static final String MOUNTS = "HostConfig.Mounts.*.";
@@ -106,14 +107,8 @@ final class OlderEngine {
     }
 
     static Body translateBody(String path, byte[] sent, ApiVersion engine) {
-        Json.Obj body;
-        try {
-            if (!(Json.parse(sent) instanceof Json.Obj object)) {
-                return new Body(ByteBuffer.wrap(sent), FurtherNetworks.NONE);
-            }
-            body = object;
-        } catch (IOException e) {
-            // the engine reports the error more precisely
+        JsonObject body = JsonBodies.findObject(sent).orElse(null);
+        if (body == null) {
             return new Body(ByteBuffer.wrap(sent), FurtherNetworks.NONE);
         }
         boolean changed = false;
@@ -126,20 +121,20 @@ final class OlderEngine {
             changed = translateNetwork(body, engine);
         }
         refuseUnknown(path, body, engine);
-        for (Json endpoint : networks.endpoints().values()) {
+        for (JsonObject endpoint : networks.endpoints().values()) {
             refuseUnknown(
                     "/networks/x/connect",
-                    FurtherNetworks.connect(new Json.Null(), endpoint),
+                    FurtherNetworks.connect("", endpoint),
                     engine);
         }
-        return new Body(ByteBuffer.wrap(changed ? body.bytes() : sent), networks);
+        return new Body(ByteBuffer.wrap(changed ? JsonBodies.document(body) : sent), networks);
     }
 
-    private static void refuseUnknown(String path, Json.Obj body, ApiVersion engine) {
+    private static void refuseUnknown(String path, JsonObject body, ApiVersion engine) {
         for (Field each : FIELDS) {
             if (engine.before(each.sinceMinor())
                     && each.path().matcher(path).matches()
-                    && says(body, each.member())) {
+                    && says(body.members(), each.member())) {
                 throw unknown(engine, each.sinceMinor(), String.join(".", each.member()));
             }
         }
@@ -156,54 +151,36 @@ final class OlderEngine {
     }
 
     /// Whether the member is set to anything but a zero value.
-    private static boolean says(Json value, List<String> member) {
+    private static boolean says(@Nullable Object value, List<String> member) {
         if (member.isEmpty()) {
-            return switch (value) {
-                case Json.Obj object -> !object.members().isEmpty();
-                case Json.Arr array -> !array.elements().isEmpty();
-                case Json.Text text -> !text.value().isEmpty();
-                case Json.Num number -> !number.digits().equals("0");
-                case Json.Bool flag -> flag.value();
-                case Json.Null _ -> false;
-            };
+            return value != null && !ZERO_VALUES.contains(value);
         }
+        String first = member.getFirst();
         List<String> rest = member.subList(1, member.size());
-        List<Json> children = new ArrayList<>();
-        if (value instanceof Json.Arr array && member.getFirst().equals("*")) {
-            children.addAll(array.elements());
-        } else if (value instanceof Json.Obj object) {
-            object.members()
-                    .forEach((name, child) -> {
-                        if (member.getFirst().equals("*")
-                                || member.getFirst().equalsIgnoreCase(name)) {
-                            children.add(child);
-                        }
-                    });
+        if (value instanceof List<?> elements) {
+            return first.equals("*") && elements.stream().anyMatch(each -> says(each, rest));
         }
-        return children.stream().anyMatch(child -> says(child, rest));
+        return value instanceof Map<?, ?> members
+                && members.entrySet().stream()
+                        .filter(each -> first.equals("*") || first.equalsIgnoreCase(String.valueOf(each.getKey())))
+                        .anyMatch(each -> says(each.getValue(), rest));
     }
 
     /// Since 1.44 the MAC address belongs to an endpoint; before, the container had one, for its first network.
-    private static boolean moveMacAddress(Json.Obj body) {
-        if (!(body.members().get("NetworkingConfig") instanceof Json.Obj networking)
-                || !(networking.members().get("EndpointsConfig") instanceof Json.Obj endpoints)
-                || endpoints.members().size() != 1
-                || !(endpoints.members().values().iterator().next() instanceof Json.Obj only)
-                || !(only.members().get("MacAddress") instanceof Json.Text address)
-                || address.value().isEmpty()) {
+    private static boolean moveMacAddress(JsonObject body) {
+        JsonObject endpoints = body.object("NetworkingConfig", "EndpointsConfig");
+        List<String> names = endpoints.names();
+        String address = names.size() == 1 ? endpoints.text(names.getFirst(), "MacAddress") : "";
+        if (address.isEmpty()) {
             return false;
         }
-        Map<String, Json> endpoint = new LinkedHashMap<>(only.members());
-        endpoint.remove("MacAddress");
-        endpoints.members().replaceAll((_, _) -> new Json.Obj(endpoint));
-        body.members().put("MacAddress", address);
+        body.remove("NetworkingConfig", "EndpointsConfig", names.getFirst(), "MacAddress").put(address, "MacAddress");
         return true;
     }
 
-    private static boolean translateNetwork(Json.Obj body, ApiVersion engine) {
+    private static boolean translateNetwork(JsonObject body, ApiVersion engine) {
         if (engine.before(48)
-                && body.members().get("EnableIPv4") instanceof Json.Bool(boolean v4)
-                && !v4) {
+                && Boolean.FALSE.equals(body.find("EnableIPv4"))) {
             throw unknown(engine, 48, "networks without IPv4");
         }
         if (!engine.before(44)) {
@@ -211,7 +188,7 @@ final class OlderEngine {
         }
         // since 1.44 names are always unique and clients no longer set this; older engines would
         // create a duplicate
-        body.members().put("CheckDuplicate", new Json.Bool(true));
+        body.put(true, "CheckDuplicate");
         return true;
     }
 }

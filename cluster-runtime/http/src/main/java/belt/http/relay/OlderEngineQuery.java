@@ -1,13 +1,13 @@
 package belt.http.relay;
 
-import belt.http.json.Json;
+import belt.core.json.JsonObject;
+import belt.http.json.JsonBodies;
 import belt.http.server.ApiVersion;
 import belt.http.server.Exchange;
 import belt.spec.ApiError;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
-import org.jspecify.annotations.Nullable;
 
 /// Query parameters whose meaning changed between API versions.
 final class OlderEngineQuery {
@@ -32,31 +32,15 @@ final class OlderEngineQuery {
     /// the engine cannot distinguish them.
     private static String volumesPrune(Exchange exchange, ApiVersion engine) throws IOException {
         String text = exchange.query().text("filters");
-        Json filters = text.isEmpty() ? new Json.Null() : parse(text);
-        if (!(filters instanceof Json.Obj object) || !mentionsTrue(object.members().get("all"))) {
+        JsonObject filters = JsonBodies.findObject(text.getBytes(StandardCharsets.UTF_8)).orElseGet(JsonObject::empty);
+        if (filters.object("all").names().stream().noneMatch(OlderEngineQuery::isTrue) && filters.texts("all").stream().noneMatch(OlderEngineQuery::isTrue)) {
             throw ApiError.badRequest(
                     "the engine of this node uses API "
                             + engine
                             + " and would remove named volumes too; use --all (filter all=true) to confirm");
         }
-        object.members().remove("all");
-        String rest = new String(object.bytes(), StandardCharsets.UTF_8).strip();
+        String rest = filters.remove("all").toString();
         return "filters=" + URLEncoder.encode(rest, StandardCharsets.UTF_8);
-    }
-
-    private static Json parse(String text) throws IOException {
-        return Json.parse(text.getBytes(StandardCharsets.UTF_8));
-    }
-
-    private static boolean mentionsTrue(@Nullable Json all) {
-        return switch (all) {
-            case Json.Obj object ->
-                    object.members().keySet().stream().anyMatch(OlderEngineQuery::isTrue);
-            case Json.Arr array ->
-                    array.elements().stream()
-                            .anyMatch(e -> e instanceof Json.Text t && isTrue(t.value()));
-            case null, default -> false;
-        };
     }
 
     private static boolean isTrue(String word) {

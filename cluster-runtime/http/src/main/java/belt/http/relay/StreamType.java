@@ -1,6 +1,5 @@
 package belt.http.relay;
 
-import belt.http.json.Json;
 import belt.http.server.ApiVersion;
 import belt.http.server.Exchange;
 import java.io.IOException;
@@ -49,9 +48,7 @@ final class StreamType {
         }
         Engine.Answer answer = engine.get(match.group(1) + "/json");
         if (answer.status() != 200
-                || !(answer.json() instanceof Json.Obj whole)
-                || !(whole.members().get(part) instanceof Json.Obj config)
-                || !(config.members().get(member) instanceof Json.Bool(boolean terminal))) {
+                || !(answer.json().find(part, member) instanceof Boolean terminal)) {
             return Optional.empty(); // the engine reports the error itself
         }
         return Optional.of(terminal ? RAW : MULTIPLEXED);

@@ -1,6 +1,5 @@
 package belt.http.server;
 
-import belt.http.json.Json;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Base64;
@@ -12,6 +11,7 @@ import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /// Removes the values of variables from a document of the API. It goes by the names of members at any depth, so that it covers every route.
 /// A node cannot tell which words a Compose file has interpolated, so commands, health checks and configs are hidden as a whole.
@@ -46,17 +46,17 @@ final class HiddenValues {
 
     private HiddenValues() {}
 
-    static Json remove(Json document) {
+    static @Nullable Object remove(@Nullable Object document) {
         var values = new HiddenValues();
         values.collect("", document);
         return values.clean("", document);
     }
 
-    private void collect(String name, Json value) {
+    private void collect(String name, @Nullable Object value) {
         switch (value) {
-            case Json.Obj(var members) -> members.forEach(this::collect);
-            case Json.Arr(var elements) -> elements.forEach(each -> collect(name, each));
-            case Json.Text(String text) when name.equals("Env") -> {
+            case Map<?, ?> members -> members.forEach((key, each) -> collect(String.valueOf(key), each));
+            case List<?> elements -> elements.forEach(each -> collect(name, each));
+            case String text when name.equals("Env") -> {
                 String[] pair = text.split("=", 2);
                 if (pair.length == 2
                         && pair[1].length() >= SecretNames.MIN_SECRET_LENGTH
@@ -64,22 +64,22 @@ final class HiddenValues {
                     secrets.add(pair[1]);
                 }
             }
-            default -> {}
+            case null, default -> {}
         }
     }
 
-    private Json clean(String name, Json value) {
+    private @Nullable Object clean(String name, @Nullable Object value) {
         return switch (value) {
-            case Json.Obj(var members) ->
+            case Map<?, ?> members ->
                     changeMembers(value, (key, each) -> member(name, members, key, each));
-            case Json.Arr(var elements) ->
-                    new Json.Arr(elements.stream().map(each -> clean(name, each)).toList());
-            default -> value;
+            case List<?> elements ->
+                    elements.stream().map(each -> clean(name, each)).toList();
+            case null, default -> value;
         };
     }
 
     /// @param parent the name of the object that has the member
-    private Json member(String parent, Map<String, Json> siblings, String name, Json value) {
+    private @Nullable Object member(String parent, Map<?, ?> siblings, String name, @Nullable Object value) {
         return switch (name) {
             case "Env" -> changeTexts(value, text -> text.replaceFirst("(?s)=.+", "=" + HIDDEN));
             case "Test" -> changeTexts(value, text -> TEST_FORMS.contains(text) ? text : HIDDEN);
@@ -138,7 +138,7 @@ final class HiddenValues {
     }
 
     /// The remedy of a problem or of a node's condition is written by belt, and contains only names.
-    private static String command(Map<String, Json> siblings, String text) {
+    private static String command(Map<?, ?> siblings, String text) {
         if (siblings.containsKey("Kind")
                 && siblings.containsKey("Since")
                 && text.startsWith("belt ")) {
@@ -160,24 +160,24 @@ final class HiddenValues {
         return start.equals(command) ? command : start + " …";
     }
 
-    private static Json changeMembers(Json value, BiFunction<String, Json, Json> change) {
-        if (!(value instanceof Json.Obj(var members))) {
-            return value instanceof Json.Null ? value : changeTexts(value, _ -> HIDDEN);
+    private static @Nullable Object changeMembers(@Nullable Object value, BiFunction<String, @Nullable Object, @Nullable Object> change) {
+        if (!(value instanceof Map<?, ?> members)) {
+            return changeTexts(value, _ -> HIDDEN);
         }
-        var changed = new LinkedHashMap<String, Json>();
-        members.forEach((key, each) -> changed.put(key, change.apply(key, each)));
-        return new Json.Obj(changed);
+        var changed = new LinkedHashMap<Object, @Nullable Object>();
+        members.forEach((key, each) -> changed.put(key, change.apply(String.valueOf(key), each)));
+        return changed;
     }
 
     /// Changes every text in a value, except empty ones.
-    private static Json changeTexts(Json value, UnaryOperator<String> change) {
+    private static @Nullable Object changeTexts(@Nullable Object value, UnaryOperator<String> change) {
         return switch (value) {
-            case Json.Text(String text) ->
-                    text.isEmpty() ? value : new Json.Text(change.apply(text));
-            case Json.Arr(List<Json> elements) ->
-                    new Json.Arr(elements.stream().map(each -> changeTexts(each, change)).toList());
-            case Json.Obj _ -> changeMembers(value, (_, each) -> changeTexts(each, change));
-            default -> value;
+            case String text ->
+                    text.isEmpty() ? value : change.apply(text);
+            case List<?> elements ->
+                    elements.stream().map(each -> changeTexts(each, change)).toList();
+            case Map<?, ?> _ -> changeMembers(value, (_, each) -> changeTexts(each, change));
+            case null, default -> value;
         };
     }
 }

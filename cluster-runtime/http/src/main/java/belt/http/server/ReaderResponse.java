@@ -1,9 +1,11 @@
 package belt.http.server;
 
-import belt.http.json.Json;
+import belt.core.json.Json;
+import belt.core.json.JsonObject;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.regex.Pattern;
 import org.eclipse.jetty.http.HttpFields;
 import org.eclipse.jetty.http.HttpHeader;
@@ -100,8 +102,8 @@ final class ReaderResponse extends Response.Wrapper {
             }
             (inObject || depth > 0 ? object : shown).write(next);
             if (inObject && depth == 0) {
-                byte[] clean = HiddenValues.remove(Json.parse(object.toByteArray())).bytes();
-                shown.write(clean, 0, clean.length - 1); // without its line feed
+                Object clean = HiddenValues.remove(JsonObject.parseAny(object.toByteArray()));
+ shown.writeBytes(Json.compact(clean).getBytes(StandardCharsets.UTF_8));
                 object.reset();
             }
         }

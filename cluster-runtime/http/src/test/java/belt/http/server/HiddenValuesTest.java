@@ -2,7 +2,8 @@ package belt.http.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import belt.http.json.Json;
+import belt.core.json.JsonObject;
+import belt.http.json.JsonBodies;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 
@@ -15,7 +16,7 @@ class HiddenValuesTest {
                  "ContainerSpec":{"Command":["belt login hunter2"]}}\
                 """;
         byte[] clean =
-                HiddenValues.remove(Json.parse(document.getBytes(StandardCharsets.UTF_8))).bytes();
+                JsonBodies.document(HiddenValues.remove(JsonObject.parseAny(document.getBytes(StandardCharsets.UTF_8))));
         assertThat(new String(clean, StandardCharsets.UTF_8))
                 .contains("belt doctor w7")
                 .doesNotContain("hunter2");

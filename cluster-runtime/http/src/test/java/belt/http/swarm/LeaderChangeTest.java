@@ -3,8 +3,8 @@ package belt.http.swarm;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import belt.core.Secret;
+import belt.core.json.JsonObject;
 import belt.http.DockerApi;
-import belt.http.json.Json;
 import belt.http.relay.Engine;
 import belt.http.relay.LeaderForwarder;
 import belt.http.server.ApiServer;
@@ -23,7 +23,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
@@ -88,8 +87,8 @@ class LeaderChangeTest {
         }
 
         @Override
-        public Json raft() {
-            return new Json.Obj(Map.of());
+        public JsonObject raft() {
+            return JsonObject.empty();
         }
     }
 

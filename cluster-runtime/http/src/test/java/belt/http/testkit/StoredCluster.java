@@ -4,7 +4,7 @@ import belt.control.ops.ServiceOps;
 import belt.control.slot.DirtyCheck;
 import belt.core.RandomId;
 import belt.core.Secret;
-import belt.http.json.Json;
+import belt.core.json.JsonObject;
 import belt.http.json.JsonBodies;
 import belt.http.swarm.node.ClusterControl;
 import belt.http.swarm.node.LocalNode;
@@ -195,8 +195,8 @@ public final class StoredCluster implements LocalNode {
     }
 
     @Override
-    public Json raft() {
-        return new Json.Obj(Map.of());
+    public JsonObject raft() {
+        return JsonObject.empty();
     }
 
     @Override

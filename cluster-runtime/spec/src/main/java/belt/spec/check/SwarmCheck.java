@@ -1,11 +1,11 @@
 package belt.spec.check;
 
+import belt.core.json.JsonObject;
 import belt.model.ClusterSpec;
 import belt.model.ExternalCa;
 import belt.net.Cidr;
 import belt.spec.ApiError;
 import belt.spec.Rpc;
-import belt.spec.json.Fields;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.time.Duration;
@@ -61,7 +61,7 @@ public final class SwarmCheck {
     /// Refuses a CA of the operator's own for a new cluster, where it would otherwise be ignored.
     ///
     /// @param ca the requested `CAConfig`
-    public static void checkInitialCa(Fields ca) {
+    public static void checkInitialCa(JsonObject ca) {
         if (!ca.text("SigningCACert").isEmpty()
                 || !ca.text("SigningCAKey").isEmpty()
                 || !ca.objects("ExternalCAs").isEmpty()) {

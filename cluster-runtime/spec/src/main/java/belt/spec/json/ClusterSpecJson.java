@@ -1,6 +1,7 @@
 package belt.spec.json;
 
 import belt.core.Secret;
+import belt.core.json.JsonObject;
 import belt.model.ClusterSpec;
 import belt.model.ExternalCa;
 import belt.model.SigningCa;
@@ -48,13 +49,13 @@ public final class ClusterSpecJson {
 
     /// Reads a cluster's spec. Missing members keep their value: Docker would reset them to zero, which is never
     /// intended.
-    public static ClusterSpec read(@Nullable Fields said, ClusterSpec now) {
+    public static ClusterSpec read(@Nullable JsonObject said, ClusterSpec now) {
         if (said == null) {
             return now;
         }
-        Fields raft = said.object("Raft");
-        Fields ca = said.object("CAConfig");
-        Fields tasks = said.object("TaskDefaults");
+        JsonObject raft = said.object("Raft");
+        JsonObject ca = said.object("CAConfig");
+        JsonObject tasks = said.object("TaskDefaults");
         Map<String, String> labels =
                 said.has("Labels") ? EchoMarkers.unmark(said.textMap("Labels")) : now.labels();
         return new ClusterSpec(
@@ -84,15 +85,15 @@ public final class ClusterSpecJson {
     }
 
     /// The CA that comes with a spec. It is never written into an answer.
-    public static SigningCa readSigningCa(Fields spec) {
-        Fields ca = spec.object("CAConfig");
+    public static SigningCa readSigningCa(JsonObject spec) {
+        JsonObject ca = spec.object("CAConfig");
         return new SigningCa(ca.text("SigningCACert"), Secret.of(ca.text("SigningCAKey")));
     }
 
-    private static ExternalCa readExternalCa(Fields ca) {
+    private static ExternalCa readExternalCa(JsonObject ca) {
         String protocol = ca.text("Protocol");
         if (!protocol.isEmpty() && !protocol.equalsIgnoreCase("cfssl")) {
-            ca.rejectRequest(
+            GoJson.rejectRequest(ca, 
                     ApiError.badRequest(
                             "invalid protocol: \"" + protocol + "\"; external CAs must use cfssl"));
         }
@@ -108,22 +109,22 @@ public final class ClusterSpecJson {
         });
     }
 
-    private static boolean autoLock(Fields said, ClusterSpec now) {
+    private static boolean autoLock(JsonObject said, ClusterSpec now) {
         Boolean wanted = said.object("EncryptionConfig").flagIfAny("AutoLockManagers");
         return wanted == null ? now.autoLockManagers() : wanted;
     }
 
-    private static long number(Fields from, String name, long now) {
+    private static long number(JsonObject from, String name, long now) {
         Long said = from.numberIfAny(name);
         return said == null ? now : said;
     }
 
-    private static long nonZero(Fields from, String name, long now) {
+    private static long nonZero(JsonObject from, String name, long now) {
         long said = from.number(name);
         return said == 0 ? now : said;
     }
 
-    private static Duration duration(Fields from, String name, Duration now) {
+    private static Duration duration(JsonObject from, String name, Duration now) {
         return Duration.ofNanos(nonZero(from, name, now.toNanos()));
     }
 }

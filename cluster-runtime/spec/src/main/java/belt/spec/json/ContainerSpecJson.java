@@ -1,5 +1,6 @@
 package belt.spec.json;
 
+import belt.core.json.JsonObject;
 import belt.model.ContainerSpec;
 import belt.model.FileReference;
 import belt.model.Healthcheck;
@@ -22,7 +23,7 @@ final class ContainerSpecJson {
 
     private ContainerSpecJson() {}
 
-    static ContainerSpec read(Fields spec) {
+    static ContainerSpec read(JsonObject spec) {
         return new ContainerSpec(
                 spec.text("Image"),
                 spec.textMap("Labels"),
@@ -70,17 +71,17 @@ final class ContainerSpecJson {
                 spec.text("NetworkService"));
     }
 
-    private static Mount mount(Fields mount) {
+    private static Mount mount(JsonObject mount) {
         String type = mount.text("Type").isEmpty() ? "bind" : mount.text("Type");
         if (!MOUNT_TYPES.contains(type)) {
-            mount.rejectRequest(ApiError.badRequest("invalid MountType: \"" + type + "\""));
+            GoJson.rejectRequest(mount, ApiError.badRequest("invalid MountType: \"" + type + "\""));
         }
         if (type.equals("cluster") || type.equals("image")) {
-            mount.rejectRequest(
+            GoJson.rejectRequest(mount, 
                     Rpc.unimplemented(
                             "ContainerSpec: mounts of type " + type + " are not supported"));
         }
-        Fields bind = mount.object("BindOptions");
+        JsonObject bind = mount.object("BindOptions");
         return new Mount(
                 type,
                 mount.text("Source"),
@@ -94,7 +95,7 @@ final class ContainerSpecJson {
                 tmpfs(mount.objectIfAny("TmpfsOptions")));
     }
 
-    private static Mount.@Nullable VolumeOptions volume(@Nullable Fields options) {
+    private static Mount.@Nullable VolumeOptions volume(@Nullable JsonObject options) {
         return options == null
                 ? null
                 : new Mount.VolumeOptions(
@@ -105,7 +106,7 @@ final class ContainerSpecJson {
                         options.text("Subpath"));
     }
 
-    private static Mount.@Nullable TmpfsOptions tmpfs(@Nullable Fields options) {
+    private static Mount.@Nullable TmpfsOptions tmpfs(@Nullable JsonObject options) {
         return options == null
                 ? null
                 : new Mount.TmpfsOptions(
@@ -116,17 +117,17 @@ final class ContainerSpecJson {
                                 .toList());
     }
 
-    private static List<FileReference> files(List<Fields> references, String kind) {
+    private static List<FileReference> files(List<JsonObject> references, String kind) {
         return references.stream()
                 .map(each -> {
                     if (each.has("Runtime")) {
-                        each.rejectRequest(
+                        GoJson.rejectRequest(each, 
                                 Rpc.unimplemented(
                                         "ContainerSpec: "
                                                 + each.text(kind + "Name")
                                                 + " is for a credential spec, which is not supported"));
                     }
-                    Fields file = each.object("File");
+                    JsonObject file = each.object("File");
                     return new FileReference(
                             each.text(kind + "ID"),
                             each.text(kind + "Name"),
@@ -138,7 +139,7 @@ final class ContainerSpecJson {
                 .toList();
     }
 
-    private static @Nullable Healthcheck health(@Nullable Fields check) {
+    private static @Nullable Healthcheck health(@Nullable JsonObject check) {
         return check == null
                 ? null
                 : new Healthcheck(
@@ -150,12 +151,12 @@ final class ContainerSpecJson {
                         check.number("Retries"));
     }
 
-    private static ContainerSpec.Dns dns(Fields dns) {
+    private static ContainerSpec.Dns dns(JsonObject dns) {
         return new ContainerSpec.Dns(
                 dns.texts("Nameservers"), dns.texts("Search"), dns.texts("Options"));
     }
 
-    private static String ulimit(Fields ulimit) {
+    private static String ulimit(JsonObject ulimit) {
         return ulimit.text("Name") + "=" + ulimit.number("Soft") + ":" + ulimit.number("Hard");
     }
 
@@ -245,7 +246,7 @@ final class ContainerSpecJson {
         });
     }
 
-    private static ProjectMount projectMount(Fields files) {
+    private static ProjectMount projectMount(JsonObject files) {
         return new ProjectMount(
                 files.text("Source"),
                 files.text("Image"),
@@ -256,7 +257,7 @@ final class ContainerSpecJson {
                 files.has("Shipment") ? shipment(files.object("Shipment")) : null);
     }
 
-    private static Shipment shipment(Fields shipment) {
+    private static Shipment shipment(JsonObject shipment) {
         return new Shipment(
                 shipment.text("ID"),
                 shipment.text("Project"),

@@ -1,5 +1,6 @@
 package belt.spec.json;
 
+import belt.core.json.JsonObject;
 import belt.model.Device;
 import belt.model.DeviceRequest;
 
@@ -7,7 +8,7 @@ import belt.model.DeviceRequest;
 final class DeviceJson {
     private DeviceJson() {}
 
-    static Device readDevice(Fields device) {
+    static Device readDevice(JsonObject device) {
         return new Device(
                 device.text("PathOnHost"),
                 device.text("PathInContainer"),
@@ -22,7 +23,7 @@ final class DeviceJson {
         });
     }
 
-    static DeviceRequest readDeviceRequest(Fields request) {
+    static DeviceRequest readDeviceRequest(JsonObject request) {
         return new DeviceRequest(
                 request.text("Driver"),
                 request.number("Count"),

@@ -1,5 +1,6 @@
 package belt.spec.json;
 
+import belt.core.json.JsonObject;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -48,7 +49,7 @@ public final class EchoMarkers {
     }
 
     /// Whether the labels that a request omits are to be removed.
-    public static boolean hasCompleteLabels(Fields body) {
+    public static boolean hasCompleteLabels(JsonObject body) {
         Map<String, String> labels = body.textMap("Labels");
         return body.flag(MEMBER)
                 || "true".equals(labels.get(LABEL))
@@ -57,7 +58,7 @@ public final class EchoMarkers {
 
     /// The labels to store after an update: those that were sent and, unless they are complete, the other stored `belt.*` labels.
     public static Map<String, String> afterUpdate(
-            Fields body, Map<String, String> stored, Map<String, String> sent) {
+            JsonObject body, Map<String, String> stored, Map<String, String> sent) {
         if (hasCompleteLabels(body)) {
             return sent;
         }

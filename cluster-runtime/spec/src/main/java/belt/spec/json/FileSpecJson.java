@@ -1,6 +1,7 @@
 package belt.spec.json;
 
 import belt.core.Bytes;
+import belt.core.json.JsonObject;
 import belt.model.FileKind;
 import belt.model.FileSpec;
 import belt.spec.ApiError;
@@ -12,13 +13,13 @@ public final class FileSpecJson {
     private FileSpecJson() {}
 
     /// @throws ApiError 400 or 501 for unsupported specs
-    public static FileSpec read(FileKind kind, Fields body) {
-        Fields driver = body.object("Driver");
+    public static FileSpec read(FileKind kind, JsonObject body) {
+        JsonObject driver = body.object("Driver");
         if (body.has("Driver") && driver.text("Name").isEmpty()) {
-            body.rejectRequest(Rpc.invalidArgument(kind + " driver must have a name"));
+            GoJson.rejectRequest(body, Rpc.invalidArgument(kind + " driver must have a name"));
         }
         if (body.has("Driver")) {
-            body.rejectRequest(
+            GoJson.rejectRequest(body, 
                     Rpc.unimplemented(
                             kind
                                     + " driver "

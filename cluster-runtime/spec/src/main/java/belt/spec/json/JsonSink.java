@@ -18,7 +18,7 @@ public interface JsonSink {
 
     void fraction(double value);
 
-    void numeral(String digits);
+    
 
     void flag(boolean value);
 

@@ -50,11 +50,6 @@ public final class JsonWriter {
         out.text(text);
     }
 
-    /// Writes a number as the next value, unchanged.
-    public void rawNumber(String digits) {
-        out.numeral(digits);
-    }
-
     /// Writes a boolean as the next value.
     public void value(boolean flag) {
         out.flag(flag);

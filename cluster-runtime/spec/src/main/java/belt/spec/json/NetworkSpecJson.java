@@ -1,5 +1,6 @@
 package belt.spec.json;
 
+import belt.core.json.JsonObject;
 import belt.model.NetworkSpec;
 
 /// Reads and writes the spec of a cluster network.
@@ -7,7 +8,7 @@ public final class NetworkSpecJson {
     private NetworkSpecJson() {}
 
     /// Whether a network spans the cluster, instead of belonging to this node's engine.
-    public static boolean isForCluster(Fields body) {
+    public static boolean isForCluster(JsonObject body) {
         return !body.flag("ConfigOnly")
                 && (body.text("Driver").equals(NetworkSpec.OVERLAY)
                         || body.text("Scope").equals("swarm")
@@ -15,8 +16,8 @@ public final class NetworkSpecJson {
     }
 
     /// @throws belt.spec.ApiError 400 for malformed input
-    public static NetworkSpec read(Fields body) {
-        Fields ipam = body.object("IPAM");
+    public static NetworkSpec read(JsonObject body) {
+        JsonObject ipam = body.object("IPAM");
         String driver = body.text("Driver");
         return new NetworkSpec(
                 body.text("Name"),

@@ -1,5 +1,6 @@
 package belt.spec.json;
 
+import belt.core.json.JsonObject;
 import belt.model.Availability;
 import belt.model.NodeSpec;
 import belt.model.Role;
@@ -12,7 +13,7 @@ public final class NodeSpecJson {
     /// Reads a node's spec. Role and availability are mandatory, as in Docker.
     ///
     /// @throws belt.spec.ApiError 400 if one of them is missing or unknown
-    public static NodeSpec read(Fields spec) {
+    public static NodeSpec read(JsonObject spec) {
         Availability availability = Words.availability(spec, "Availability");
         Role role = Words.role(spec, "Role");
         return new NodeSpec(

@@ -1,12 +1,13 @@
 package belt.spec.json;
 
+import belt.core.json.JsonObject;
 import belt.model.PrivatePort;
 
 /// Reads and writes an element of `ContainerSpec.PrivatePorts`, which extends Docker's API.
 final class PrivatePortJson {
     private PrivatePortJson() {}
 
-    static PrivatePort read(Fields port) {
+    static PrivatePort read(JsonObject port) {
         return new PrivatePort(
                 port.text("HostIP"),
                 ServiceSpecJson.port(port, "PublishedPort"),

@@ -1,5 +1,6 @@
 package belt.spec.json;
 
+import belt.core.json.JsonObject;
 import belt.model.Privileges;
 import belt.model.Privileges.SelinuxContext;
 import belt.spec.Rpc;
@@ -14,18 +15,18 @@ final class PrivilegesJson {
 
     private PrivilegesJson() {}
 
-    static Privileges read(Fields privileges) {
+    static Privileges read(JsonObject privileges) {
         if (privileges.has("CredentialSpec")) {
-            privileges.rejectRequest(
+            GoJson.rejectRequest(privileges, 
                     Rpc.unimplemented(
                             "ContainerSpec: credential specs are not supported: they are for Windows"
                                     + " containers"));
         }
-        Fields seccomp = privileges.object("Seccomp");
+        JsonObject seccomp = privileges.object("Seccomp");
         String mode = mode(privileges, "Seccomp", seccomp.text("Mode"), SECCOMP_MODES);
         String profile = profile(seccomp.text("Profile"));
         if (mode.equals("custom") == profile.isEmpty()) {
-            privileges.rejectRequest(
+            GoJson.rejectRequest(privileges, 
                     Rpc.invalidArgument(
                             mode.equals("custom")
                                     ? "ContainerSpec: seccomp mode custom needs a profile"
@@ -33,7 +34,7 @@ final class PrivilegesJson {
                                             + mode
                                             + "\""));
         }
-        Fields selinux = privileges.object("SELinuxContext");
+        JsonObject selinux = privileges.object("SELinuxContext");
         return new Privileges(
                 privileges.flag("NoNewPrivileges"),
                 mode,
@@ -51,9 +52,9 @@ final class PrivilegesJson {
                         selinux.text("Level")));
     }
 
-    private static String mode(Fields privileges, String what, String mode, Set<String> known) {
+    private static String mode(JsonObject privileges, String what, String mode, Set<String> known) {
         if (!known.contains(mode)) {
-            privileges.rejectRequest(
+            GoJson.rejectRequest(privileges, 
                     Rpc.invalidArgument(
                             "ContainerSpec: unknown " + what + " mode \"" + mode + "\""));
         }

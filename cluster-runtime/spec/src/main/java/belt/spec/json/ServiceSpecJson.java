@@ -1,5 +1,6 @@
 package belt.spec.json;
 
+import belt.core.json.JsonObject;
 import belt.model.ContainerFeatures;
 import belt.model.EndpointSpec;
 import belt.model.PortConfig;
@@ -20,7 +21,7 @@ public final class ServiceSpecJson {
     /// Reads the whole spec; its meaning is validated elsewhere.
     ///
     /// @throws ApiError 400 for wrong types, unknown values, and what belt does not support
-    public static ServiceSpec read(Fields spec) {
+    public static ServiceSpec read(JsonObject spec) {
         return new ServiceSpec(
                 spec.text("Name"),
                 new ServiceSettings(EchoMarkers.unmark(spec.textMap("Labels"))),
@@ -34,16 +35,16 @@ public final class ServiceSpecJson {
     }
 
     /// Older API versions have the networks next to the task template.
-    private static TaskSpec task(Fields spec) {
+    private static TaskSpec task(JsonObject spec) {
         TaskSpec task = TaskSpecJson.read(spec.object("TaskTemplate"));
         return task.networks().isEmpty()
                 ? task.withNetworks(TaskSpecJson.networks(spec.objects("Networks")))
                 : task;
     }
 
-    private static ServiceMode mode(Fields mode) {
+    private static ServiceMode mode(JsonObject mode) {
         List<ServiceMode> said = new ArrayList<>();
-        Fields replicated = mode.objectIfAny("Replicated");
+        JsonObject replicated = mode.objectIfAny("Replicated");
         if (replicated != null) {
             Long replicas = replicated.numberIfAny("Replicas");
             said.add(new ServiceMode.Replicated(replicas == null ? 1 : replicas));
@@ -51,7 +52,7 @@ public final class ServiceSpecJson {
         if (mode.has("Global")) {
             said.add(new ServiceMode.Global());
         }
-        Fields job = mode.objectIfAny("ReplicatedJob");
+        JsonObject job = mode.objectIfAny("ReplicatedJob");
         if (job != null) {
             Long concurrent = job.numberIfAny("MaxConcurrent");
             Long total = job.numberIfAny("TotalCompletions");
@@ -62,12 +63,12 @@ public final class ServiceSpecJson {
             said.add(new ServiceMode.GlobalJob());
         }
         if (said.size() > 1) {
-            mode.rejectRequest(ApiError.badRequest("must specify only one service mode"));
+            GoJson.rejectRequest(mode, ApiError.badRequest("must specify only one service mode"));
         }
         return said.isEmpty() ? new ServiceMode.Replicated(1) : said.getFirst();
     }
 
-    private static @Nullable UpdateConfig update(@Nullable Fields config) {
+    private static @Nullable UpdateConfig update(@Nullable JsonObject config) {
         return config == null
                 ? null
                 : new UpdateConfig(
@@ -79,7 +80,7 @@ public final class ServiceSpecJson {
                         Words.order(config, "Order"));
     }
 
-    private static @Nullable EndpointSpec endpoint(@Nullable Fields endpoint) {
+    private static @Nullable EndpointSpec endpoint(@Nullable JsonObject endpoint) {
         if (endpoint == null) {
             return null;
         }
@@ -88,7 +89,7 @@ public final class ServiceSpecJson {
     }
 
     /// Reads the member `Ports`.
-    public static List<PortConfig> ports(Fields endpoint) {
+    public static List<PortConfig> ports(JsonObject endpoint) {
         return endpoint.objects("Ports").stream()
                 .map(port ->
                         new PortConfig(
@@ -100,7 +101,7 @@ public final class ServiceSpecJson {
                 .toList();
     }
 
-    static int port(Fields port, String name) {
+    static int port(JsonObject port, String name) {
         long number = port.number(name);
         if (number < 0 || number > 65_535) {
             throw ApiError.badRequest(

@@ -1,6 +1,7 @@
 package belt.spec.json;
 
 import belt.core.json.Json;
+import belt.core.json.JsonObject;
 import belt.model.ClusterSpec;
 import belt.model.FileKind;
 import belt.model.FileSpec;
@@ -35,10 +36,10 @@ public final class SpecCodec<T> {
                     fields -> ClusterSpecJson.read(fields, ClusterSpec.DEFAULT),
                     ClusterSpecJson::members);
 
-    private final Function<Fields, T> reader;
+    private final Function<JsonObject, T> reader;
     private final BiConsumer<JsonWriter, T> writer;
 
-    private SpecCodec(Function<Fields, T> reader, BiConsumer<JsonWriter, T> writer) {
+    private SpecCodec(Function<JsonObject, T> reader, BiConsumer<JsonWriter, T> writer) {
         this.reader = reader;
         this.writer = writer;
     }
@@ -51,14 +52,14 @@ public final class SpecCodec<T> {
     ///
     /// @throws ApiError for a corrupt value, such as invalid Base64
     public T decode(Map<?, ?> members) {
-        return reader.apply(Fields.ofResponse(members));
+        return reader.apply(JsonObject.of(members));
     }
 
     /// Reads a spec the way a manager reads a request.
     ///
     /// @throws ApiError with the manager's response
     public T parse(Map<?, ?> members) {
-        return reader.apply(Fields.ofRequest(members));
+        return reader.apply(GoJson.request(members));
     }
 
     public Map<String, @Nullable Object> encode(T spec) {

@@ -1,5 +1,6 @@
 package belt.spec.json;
 
+import belt.core.json.JsonObject;
 import belt.model.GenericResource;
 import belt.model.LogDriver;
 import belt.model.NetworkAttachmentConfig;
@@ -23,7 +24,7 @@ public final class TaskSpecJson {
 
     private TaskSpecJson() {}
 
-    public static TaskSpec read(Fields task) {
+    public static TaskSpec read(JsonObject task) {
         TaskRuntime runtime = runtime(task);
 
         return new TaskSpec(
@@ -38,20 +39,20 @@ public final class TaskSpecJson {
                 task.number("ForceUpdate"));
     }
 
-    private static TaskRuntime runtime(Fields task) {
+    private static TaskRuntime runtime(JsonObject task) {
         String word = task.text("Runtime");
         if (word.equals("plugin") || task.has("PluginSpec")) {
-            task.rejectRequest(
+            GoJson.rejectRequest(task, 
                     ApiError.badRequest("runtime type \"plugin\" only supported in experimental"));
         }
         if (!task.has("ContainerSpec")) {
-            task.rejectRequest(Rpc.invalidArgument("TaskSpec: missing runtime"));
+            GoJson.rejectRequest(task, Rpc.invalidArgument("TaskSpec: missing runtime"));
         }
         return switch (word) {
             case "", "container" -> TaskRuntime.CONTAINER;
             case EXEC -> TaskRuntime.EXEC;
             default -> {
-                task.rejectRequest(
+                GoJson.rejectRequest(task, 
                         ApiError.badRequest(
                                 "unknown runtime \"" + word + "\": expected container or " + EXEC));
                 yield TaskRuntime.CONTAINER;
@@ -59,7 +60,7 @@ public final class TaskSpecJson {
         };
     }
 
-    private static Resources limits(Fields limits) {
+    private static Resources limits(JsonObject limits) {
         return new Resources(
                 limits.number("NanoCPUs"),
                 limits.number("MemoryBytes"),
@@ -68,22 +69,22 @@ public final class TaskSpecJson {
     }
 
     /// Reads the reservations of a task, or the resources of a node.
-    public static Resources reservations(Fields reservations) {
+    public static Resources reservations(JsonObject reservations) {
         List<GenericResource> generic = new ArrayList<>();
-        for (Fields each : reservations.objects("GenericResources")) {
+        for (JsonObject each : reservations.objects("GenericResources")) {
             if (each.has("NamedResourceSpec")) {
-                Fields named = each.object("NamedResourceSpec");
+                JsonObject named = each.object("NamedResourceSpec");
                 generic.add(new GenericResource(named.text("Kind"), named.text("Value"), 0));
                 continue;
             }
-            Fields discrete = each.object("DiscreteResourceSpec");
+            JsonObject discrete = each.object("DiscreteResourceSpec");
             generic.add(new GenericResource(discrete.text("Kind"), "", discrete.number("Value")));
         }
         return new Resources(
                 reservations.number("NanoCPUs"), reservations.number("MemoryBytes"), 0, generic);
     }
 
-    private static RestartPolicy restart(@Nullable Fields policy) {
+    private static RestartPolicy restart(@Nullable JsonObject policy) {
         return policy == null
                 ? RestartPolicy.DEFAULT
                 : new RestartPolicy(
@@ -93,7 +94,7 @@ public final class TaskSpecJson {
                         policy.durationIfAny("Window"));
     }
 
-    private static Placement placement(Fields placement) {
+    private static Placement placement(JsonObject placement) {
         return new Placement(
                 placement.texts("Constraints"),
                 placement.objects("Preferences").stream()
@@ -105,13 +106,13 @@ public final class TaskSpecJson {
                         .toList());
     }
 
-    static @Nullable LogDriver logDriver(@Nullable Fields driver) {
+    static @Nullable LogDriver logDriver(@Nullable JsonObject driver) {
         return driver == null
                 ? null
                 : new LogDriver(driver.text("Name"), driver.textMap("Options"));
     }
 
-    static List<NetworkAttachmentConfig> networks(List<Fields> networks) {
+    static List<NetworkAttachmentConfig> networks(List<JsonObject> networks) {
         return networks.stream()
                 .map(each ->
                         new NetworkAttachmentConfig(

@@ -1,6 +1,5 @@
 package belt.spec.json;
 
-import java.math.BigDecimal;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -69,11 +68,6 @@ final class TreeSink implements JsonSink {
     @Override
     public void fraction(double value) {
         add(value);
-    }
-
-    @Override
-    public void numeral(String digits) {
-        add(new BigDecimal(digits));
     }
 
     @Override

@@ -1,5 +1,6 @@
 package belt.spec.json;
 
+import belt.core.json.JsonObject;
 import belt.model.Availability;
 import belt.model.Dialect;
 import belt.model.EndpointMode;
@@ -27,32 +28,32 @@ public final class Words {
         return of(value).replace('_', '-');
     }
 
-    static Role role(Fields from, String name) {
+    static Role role(JsonObject from, String name) {
         String word = from.text(name);
         return switch (word.toLowerCase(Locale.ROOT)) {
             case "worker" -> Role.WORKER;
             case "manager" -> Role.MANAGER;
             default -> {
-                from.rejectRequest(ApiError.badRequest("invalid Role: \"" + word + "\""));
+                GoJson.rejectRequest(from, ApiError.badRequest("invalid Role: \"" + word + "\""));
                 yield Role.WORKER;
             }
         };
     }
 
-    static Availability availability(Fields from, String name) {
+    static Availability availability(JsonObject from, String name) {
         String word = from.text(name);
         return switch (word.toLowerCase(Locale.ROOT)) {
             case "active" -> Availability.ACTIVE;
             case "pause" -> Availability.PAUSE;
             case "drain" -> Availability.DRAIN;
             default -> {
-                from.rejectRequest(ApiError.badRequest("invalid Availability: \"" + word + "\""));
+                GoJson.rejectRequest(from, ApiError.badRequest("invalid Availability: \"" + word + "\""));
                 yield Availability.PAUSE;
             }
         };
     }
 
-    static @Nullable RestartCondition condition(Fields from, String name) {
+    static @Nullable RestartCondition condition(JsonObject from, String name) {
         String word = from.text(name);
         return switch (word) {
             case "" -> null;
@@ -60,14 +61,14 @@ public final class Words {
             case "on-failure" -> RestartCondition.ON_FAILURE;
             case "none" -> RestartCondition.NONE;
             default -> {
-                from.rejectRequest(
+                GoJson.rejectRequest(from, 
                         ApiError.badRequest("invalid RestartCondition: \"" + word + "\""));
                 yield null;
             }
         };
     }
 
-    static @Nullable FailureAction failureAction(Fields from, String name) {
+    static @Nullable FailureAction failureAction(JsonObject from, String name) {
         String word = from.text(name);
         return switch (word) {
             case "" -> null;
@@ -75,73 +76,73 @@ public final class Words {
             case "continue" -> FailureAction.CONTINUE;
             case "rollback" -> FailureAction.ROLLBACK;
             default -> {
-                from.rejectRequest(
+                GoJson.rejectRequest(from, 
                         ApiError.badRequest("unrecognized update failure action \"" + word + "\""));
                 yield null;
             }
         };
     }
 
-    static @Nullable UpdateOrder order(Fields from, String name) {
+    static @Nullable UpdateOrder order(JsonObject from, String name) {
         String word = from.text(name);
         return switch (word) {
             case "" -> null;
             case "stop-first" -> UpdateOrder.STOP_FIRST;
             case "start-first" -> UpdateOrder.START_FIRST;
             default -> {
-                from.rejectRequest(
+                GoJson.rejectRequest(from, 
                         ApiError.badRequest("unrecognized update order \"" + word + "\""));
                 yield null;
             }
         };
     }
 
-    static EndpointMode endpointMode(Fields from, String name) {
+    static EndpointMode endpointMode(JsonObject from, String name) {
         String word = from.text(name);
         return switch (word.toLowerCase(Locale.ROOT)) {
             case "", "vip" -> EndpointMode.VIP;
             case "dnsrr" -> EndpointMode.DNSRR;
             default -> {
-                from.rejectRequest(
+                GoJson.rejectRequest(from, 
                         ApiError.badRequest("invalid EndpointSpec.Mode: \"" + word + "\""));
                 yield EndpointMode.VIP;
             }
         };
     }
 
-    static Protocol protocol(Fields from, String name) {
+    static Protocol protocol(JsonObject from, String name) {
         String word = from.text(name);
         return switch (word.toLowerCase(Locale.ROOT)) {
             case "", "tcp" -> Protocol.TCP;
             case "udp" -> Protocol.UDP;
             case "sctp" -> Protocol.SCTP;
             default -> {
-                from.rejectRequest(ApiError.badRequest("invalid protocol: \"" + word + "\""));
+                GoJson.rejectRequest(from, ApiError.badRequest("invalid protocol: \"" + word + "\""));
                 yield Protocol.TCP;
             }
         };
     }
 
-    static PublishMode publishMode(Fields from, String name) {
+    static PublishMode publishMode(JsonObject from, String name) {
         String word = from.text(name);
         return switch (word.toLowerCase(Locale.ROOT)) {
             case "", "ingress" -> PublishMode.INGRESS;
             case "host" -> PublishMode.HOST;
             default -> {
-                from.rejectRequest(ApiError.badRequest("invalid PublishMode: \"" + word + "\""));
+                GoJson.rejectRequest(from, ApiError.badRequest("invalid PublishMode: \"" + word + "\""));
                 yield PublishMode.INGRESS;
             }
         };
     }
 
-    static @Nullable Dialect dialect(Fields from, String name) {
+    static @Nullable Dialect dialect(JsonObject from, String name) {
         String word = from.text(name);
         return switch (word) {
             case "" -> null;
             case "stack" -> Dialect.STACK;
             case "compose" -> Dialect.COMPOSE;
             default -> {
-                from.rejectRequest(ApiError.badRequest("invalid Dialect: \"" + word + "\""));
+                GoJson.rejectRequest(from, ApiError.badRequest("invalid Dialect: \"" + word + "\""));
                 yield null;
             }
         };

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import belt.core.json.JsonReader;
 import belt.spec.ApiError;
-import belt.spec.json.Fields;
+import belt.spec.json.GoJson;
 import belt.spec.json.ServiceSpecJson;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
@@ -21,7 +21,7 @@ class ServiceCheckTest {
                         .replace('\'', '"');
         ServiceCheck.check(
                 ServiceSpecJson.read(
-                        Fields.ofRequest(
+                        GoJson.request(
                                 JsonReader.of(body.getBytes(StandardCharsets.UTF_8)).object())));
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import belt.core.json.Json;
+import belt.core.json.JsonObject;
 import belt.core.json.JsonReader;
 import belt.model.ClusterSpec;
 import belt.model.Mount;
@@ -40,7 +41,7 @@ class SpecCodecTest {
     }
 
     private static List<Long> futures(Map<?, ?> spec, String parent, String list) {
-        Fields root = Fields.ofResponse(spec);
+        JsonObject root = JsonObject.of(spec);
         return (root.has(parent) ? root : root.object("TaskTemplate"))
                 .object(parent).objects(list).stream().map(each -> each.number("Future")).toList();
     }

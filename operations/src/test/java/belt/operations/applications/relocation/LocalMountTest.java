@@ -3,7 +3,6 @@ package belt.operations.applications.relocation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import belt.core.json.JsonObject;
-import belt.spec.json.Fields;
 import belt.spec.json.TaskSpecJson;
 import java.util.List;
 import java.util.Map;
@@ -25,7 +24,7 @@ class LocalMountTest {
     private static List<LocalMount> local(JsonObject... mounts) {
         return LocalMount.in(
                 TaskSpecJson.read(
-                        Fields.ofResponse(
+                        JsonObject.of(
                                 JsonObject.empty()
                                         .put(List.of(mounts), "ContainerSpec", "Mounts")
                                         .members())));

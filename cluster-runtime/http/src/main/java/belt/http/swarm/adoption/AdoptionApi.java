@@ -1,6 +1,7 @@
 package belt.http.swarm.adoption;
 
 import belt.core.BeltException;
+import belt.core.json.JsonObject;
 import belt.http.json.JsonBodies;
 import belt.http.server.ApiHandler;
 import belt.http.server.Exchange;
@@ -10,7 +11,6 @@ import belt.model.AdoptionRequest;
 import belt.model.ServiceSpec;
 import belt.model.image.ClusterImage;
 import belt.spec.ApiError;
-import belt.spec.json.Fields;
 import belt.spec.json.ServiceSpecJson;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -103,7 +103,7 @@ public final class AdoptionApi {
     }
 
     /// @return the digest of a stored image; otherwise empty
-    private String run(String project, String action, Fields body) throws InterruptedException {
+    private String run(String project, String action, JsonObject body) throws InterruptedException {
         switch (action) {
             case "prepare" -> node.prepare(project, request(body));
             case "files" -> node.recordFiles(ServiceSpecJson.read(body));
@@ -121,7 +121,7 @@ public final class AdoptionApi {
         return "";
     }
 
-    private static AdoptionRequest request(Fields body) {
+    private static AdoptionRequest request(JsonObject body) {
         return new AdoptionRequest(
                 body.objects("Stages").stream()
                         .map(stage -> new AdoptionRequest.Stage(stage.texts("Containers")))

@@ -1,13 +1,13 @@
 package belt.http.swarm.cluster;
 
 import belt.core.Secret;
+import belt.core.json.JsonObject;
 import belt.http.server.Exchange;
 import belt.http.server.Router;
 import belt.http.swarm.node.LeaderGate;
 import belt.http.swarm.node.LocalNode;
 import belt.http.swarm.node.Requests;
 import belt.spec.ApiError;
-import belt.spec.json.Fields;
 import java.io.IOException;
 
 /// Rotation of the encryption keys.
@@ -38,7 +38,7 @@ public final class KeysApi {
 
     /// Each manager receives the key directly. In the log, the old key would reveal it.
     private void addLogKey(Exchange exchange) throws IOException, InterruptedException {
-        Fields body = Requests.body(exchange);
+        JsonObject body = Requests.body(exchange);
         exchange.mayBeSilent();
         boolean encrypted = local.addLogKey(Secret.of(body.text("Key")), body.flag("Active"));
         exchange.json(200, json -> json.object(o -> o.flag("Encrypted", encrypted)));

@@ -1,6 +1,7 @@
 package belt.http.swarm.cluster;
 
 import belt.core.Bytes;
+import belt.core.json.JsonObject;
 import belt.http.server.Exchange;
 import belt.http.server.Permission;
 import belt.http.server.Router;
@@ -12,7 +13,6 @@ import belt.model.MirrorLease;
 import belt.model.StoredResource;
 import belt.model.state.MirrorPart;
 import belt.spec.ApiError;
-import belt.spec.json.Fields;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Base64;
@@ -113,7 +113,7 @@ public final class MirrorApi {
 
     private static void lease(Exchange exchange, LocalNode.Standing.Leading leading)
             throws IOException, InterruptedException {
-        Fields body = Requests.body(exchange);
+        JsonObject body = Requests.body(exchange);
         var wanted =
                 new MirrorLease(
                         holder(body), cut(body.text("Who")), cut(body.text("Command")), time(body));
@@ -130,7 +130,7 @@ public final class MirrorApi {
 
     private static void write(Exchange exchange, LocalNode.Standing.Leading leading)
             throws IOException, InterruptedException {
-        Fields body = Requests.body(exchange);
+        JsonObject body = Requests.body(exchange);
         var written = new TreeMap<String, Bytes>();
         body.textMap("Parts").forEach((name, data) -> written.put(name, content(name, data)));
         long bytes = written.values().stream().mapToLong(Bytes::length).sum();
@@ -166,7 +166,7 @@ public final class MirrorApi {
         }
     }
 
-    private static String holder(Fields body) {
+    private static String holder(JsonObject body) {
         String holder = body.text("Holder");
         if (holder.isEmpty() || holder.length() > MAX_TEXT) {
             throw ApiError.badRequest(
@@ -175,7 +175,7 @@ public final class MirrorApi {
         return holder;
     }
 
-    private static Duration time(Fields body) {
+    private static Duration time(JsonObject body) {
         long seconds = body.number("Seconds");
         if (seconds < 0 || seconds > MAX_SECONDS) {
             throw ApiError.badRequest(

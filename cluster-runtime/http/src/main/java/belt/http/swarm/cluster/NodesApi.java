@@ -1,5 +1,6 @@
 package belt.http.swarm.cluster;
 
+import belt.core.json.JsonObject;
 import belt.http.dto.NodeJson;
 import belt.http.server.Exchange;
 import belt.http.server.Permission;
@@ -15,7 +16,6 @@ import belt.model.NodeId;
 import belt.model.NodeSpec;
 import belt.spec.ApiError;
 import belt.spec.json.EchoMarkers;
-import belt.spec.json.Fields;
 import belt.spec.json.NodeSpecJson;
 import belt.spec.json.Words;
 import java.io.IOException;
@@ -137,7 +137,7 @@ public final class NodesApi {
     private void update(Exchange exchange, List<String> parts, LocalNode.Standing.Leading cluster)
             throws IOException, InterruptedException {
         long version = Requests.version(exchange, "node");
-        Fields body = Requests.body(exchange);
+        JsonObject body = Requests.body(exchange);
         NodeSpec spec = NodeSpecJson.read(body);
         Node node = cluster.store().read(view -> Lookup.node(view, parts.getFirst()));
         cluster.control()

@@ -1,5 +1,6 @@
 package belt.http.swarm.cluster;
 
+import belt.core.json.JsonObject;
 import belt.http.server.ClientRights;
 import belt.http.server.Exchange;
 import belt.http.server.Permission;
@@ -10,7 +11,6 @@ import belt.http.swarm.node.Requests;
 import belt.model.Cluster;
 import belt.model.OperatorCertificate;
 import belt.spec.ApiError;
-import belt.spec.json.Fields;
 import java.io.IOException;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
@@ -71,7 +71,7 @@ public final class OperatorsApi {
     private static void put(
             Exchange exchange, List<String> parts, LocalNode.Standing.Leading leading)
             throws IOException, InterruptedException {
-        Fields body = Requests.body(exchange);
+        JsonObject body = Requests.body(exchange);
         String serial = parts.getFirst();
         if (!serial.matches("[0-9a-f]{1,40}")) {
             throw ApiError.badRequest("a serial number must have 1 to 40 hexadecimal digits");
@@ -106,7 +106,7 @@ public final class OperatorsApi {
         exchange.empty(200);
     }
 
-    private static Instant time(Fields body, String name) {
+    private static Instant time(JsonObject body, String name) {
         String text = body.text(name);
         try {
             return Instant.parse(text);

@@ -2,6 +2,7 @@ package belt.http.swarm.cluster;
 
 import belt.core.Bytes;
 import belt.core.codec.MalformedException;
+import belt.core.json.JsonObject;
 import belt.http.server.Exchange;
 import belt.http.server.Permission;
 import belt.http.server.Router;
@@ -20,7 +21,6 @@ import belt.model.state.ResourceTypes;
 import belt.model.state.SecretForm;
 import belt.model.state.StackReleases;
 import belt.spec.ApiError;
-import belt.spec.json.Fields;
 import belt.spec.json.JsonWriter;
 import belt.store.Store;
 import java.io.IOException;
@@ -92,7 +92,7 @@ public final class ResourcesApi {
         ClientRole.of(exchange, leading.store())
                 .require(type.access().write(), "writing " + type.name() + " resources");
         long version = Requests.version(exchange, "resource");
-        Fields body = Requests.body(exchange);
+        JsonObject body = Requests.body(exchange);
         var resource =
                 new StoredResource(type.name(), parts.getLast(), Meta.NEW, bytes(body, "Payload"));
         validate(type, resource);
@@ -183,7 +183,7 @@ public final class ResourcesApi {
         }
     }
 
-    private static Bytes bytes(Fields body, String member) {
+    private static Bytes bytes(JsonObject body, String member) {
         try {
             return Bytes.of(Base64.getDecoder().decode(body.text(member)));
         } catch (IllegalArgumentException _) {

@@ -1,6 +1,7 @@
 package belt.http.swarm.cluster;
 
 import belt.core.Secret;
+import belt.core.json.JsonObject;
 import belt.http.dto.SwarmJson;
 import belt.http.server.Exchange;
 import belt.http.server.Router;
@@ -17,7 +18,6 @@ import belt.spec.ApiError;
 import belt.spec.check.SwarmCheck;
 import belt.spec.json.ClusterSpecJson;
 import belt.spec.json.EchoMarkers;
-import belt.spec.json.Fields;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -58,7 +58,7 @@ public final class SwarmApi {
     private void update(Exchange exchange, List<String> parts, LocalNode.Standing.Leading leading)
             throws IOException, InterruptedException {
         long version = Requests.version(exchange, "swarm");
-        Fields body = Requests.body(exchange);
+        JsonObject body = Requests.body(exchange);
         var rotation =
                 new ClusterControl.Rotation(
                         exchange.query().strictFlag("rotateWorkerToken"),
@@ -96,7 +96,7 @@ public final class SwarmApi {
     }
 
     private void init(Exchange exchange) throws IOException, InterruptedException {
-        Fields body = Requests.body(exchange);
+        JsonObject body = Requests.body(exchange);
         boolean anew = body.flag("ForceNewCluster");
         if (!anew) {
             Requests.requireOutside(local);
@@ -123,7 +123,7 @@ public final class SwarmApi {
         exchange.json(200, json -> json.value(id.value()));
     }
 
-    private static Availability availability(Fields body) {
+    private static Availability availability(JsonObject body) {
         return switch (body.text("Availability")) {
             case "", "active" -> Availability.ACTIVE;
             case "pause" -> Availability.PAUSE;
@@ -135,7 +135,7 @@ public final class SwarmApi {
     }
 
     private void join(Exchange exchange) throws IOException, InterruptedException {
-        Fields body = Requests.body(exchange);
+        JsonObject body = Requests.body(exchange);
         Requests.requireOutside(local);
         List<String> remotes = body.texts("RemoteAddrs");
         if (remotes.isEmpty()) {

@@ -1,5 +1,6 @@
 package belt.http.swarm.cluster;
 
+import belt.core.json.JsonObject;
 import belt.http.server.Exchange;
 import belt.http.server.Permission;
 import belt.http.server.Router;
@@ -14,7 +15,6 @@ import belt.model.NodeId;
 import belt.model.NodeSpec;
 import belt.model.Role;
 import belt.spec.ApiError;
-import belt.spec.json.Fields;
 import belt.spec.json.NodeSpecJson;
 import belt.spec.json.Words;
 import belt.store.View;
@@ -50,7 +50,7 @@ public final class TicketsApi {
 
     private void put(Exchange exchange, List<String> parts, LocalNode.Standing.Leading leading)
             throws IOException, InterruptedException {
-        Fields body = Requests.body(exchange);
+        JsonObject body = Requests.body(exchange);
         String id = parts.getFirst();
         if (!id.matches("[0-9a-f]{64}")) {
             throw ApiError.badRequest("a ticket's ID must be the SHA-256 of its text, 64 digits");
@@ -69,7 +69,7 @@ public final class TicketsApi {
                             + seconds);
         }
         var specs = new HashMap<String, NodeSpec>();
-        for (Fields each : body.objects("Nodes")) {
+        for (JsonObject each : body.objects("Nodes")) {
             specs.put(each.text("Name"), NodeSpecJson.read(each.object("Spec")));
         }
         leading.control()
@@ -85,7 +85,7 @@ public final class TicketsApi {
         exchange.empty(200);
     }
 
-    private static Role role(Fields body) {
+    private static Role role(JsonObject body) {
         return switch (body.text("Role")) {
             case "worker" -> Role.WORKER;
             case "manager" -> Role.MANAGER;

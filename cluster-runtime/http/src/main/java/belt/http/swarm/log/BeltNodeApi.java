@@ -1,5 +1,6 @@
 package belt.http.swarm.log;
 
+import belt.http.json.JsonBodies;
 import belt.http.server.Exchange;
 import belt.http.server.Permission;
 import belt.http.server.Router;
@@ -106,7 +107,7 @@ public final class BeltNodeApi {
     }
 
     private void raft(Exchange exchange) {
-        exchange.send(200, "application/json", local.raft().bytes());
+        exchange.send(200, "application/json", JsonBodies.document(local.raft()));
     }
 
     private void logs(Exchange exchange) throws IOException, InterruptedException {

@@ -1,9 +1,9 @@
 package belt.http.swarm.monitor;
 
+import belt.core.json.JsonObject;
 import belt.http.dto.MetricsText;
 import belt.http.dto.NodeJson;
 import belt.http.dto.ServiceJson;
-import belt.http.json.Json;
 import belt.http.server.Exchange;
 import belt.http.server.Permission;
 import belt.http.server.Router;
@@ -23,10 +23,8 @@ import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /// `GET /metrics` for Prometheus: this node, its part in the Raft group, and on the leader the whole cluster, so that a
 /// sum over all nodes counts nothing twice.
@@ -49,7 +47,8 @@ public final class MetricsApi {
         node(text, standing);
         local.measure(text);
         ProcessMetrics.write(text);
-        if (local.raft() instanceof Json.Obj(var raft) && !raft.isEmpty()) {
+        JsonObject raft = local.raft();
+ if (!raft.isEmpty()) {
             raft(text, raft);
         }
         if (standing instanceof LocalNode.Standing.Leading(var store, var control)) {
@@ -87,31 +86,20 @@ public final class MetricsApi {
                                 .value(end.getEpochSecond()));
     }
 
-    private static void raft(MetricsText text, Map<String, Json> raft) {
-        text.gauge("belt_raft_term", "The current term.").value(number(raft.get("Term")));
+    private static void raft(MetricsText text, JsonObject raft) {
+        text.gauge("belt_raft_term", "The current term.").value(raft.number("Term"));
         text.gauge("belt_raft_committed_index", "The last entry known to be committed.")
-                .value(number(raft.get("Committed")));
+                .value(raft.number("Committed"));
         text.gauge("belt_raft_applied_index", "The last entry in the store.")
-                .value(number(raft.get("Applied")));
+                .value(raft.number("Applied"));
         text.gauge("belt_raft_disk_bytes", "The size of the log and its snapshots.")
-                .value(number(raft.get("DiskBytes")));
+                .value(raft.number("DiskBytes"));
         text.gauge(
                 "belt_raft_peer_reachable",
                 "Whether another manager is responding to the leader; 1 on followers.");
-        if (raft.get("Peers") instanceof Json.Arr(var peers)) {
-            for (Json peer : peers) {
-                if (peer instanceof Json.Obj(var members)
-                        && members.get("ID") instanceof Json.Text(var id)) {
-                    boolean reachable =
-                            members.get("Reachable") instanceof Json.Bool(var value) && value;
-                    text.value(reachable ? 1 : 0, "node_id", id);
-                }
-            }
-        }
-    }
-
-    private static long number(@Nullable Json json) {
-        return json instanceof Json.Num(var digits) ? Long.parseLong(digits) : -1;
+        for (JsonObject peer : raft.objects("Peers")) {
+ text.value(peer.flag("Reachable") ? 1 : 0, "node_id", peer.text("ID"));
+ }
     }
 
     private static void cluster(MetricsText text, View view) {

@@ -4,8 +4,8 @@ import belt.core.BeltException;
 import belt.core.Deadline;
 import belt.core.Loop;
 import belt.core.LoopWork;
+import belt.core.json.JsonObject;
 import belt.http.dto.AttachedContainerJson;
-import belt.http.json.Json;
 import belt.http.json.JsonBodies;
 import belt.http.relay.Engine;
 import belt.http.swarm.node.InfoApi;
@@ -112,14 +112,13 @@ public final class Attachments implements LoopWork {
             return worker.get().attach(wanted);
         }
         byte[] body = JsonBodies.bytes(json -> AttachedContainerJson.write(json, wanted));
-        Json given =
-                gate.ask(
+        Object given = gate.ask(
                                 "POST",
                                 ClusterNetworksApi.ATTACH,
                                 body,
                                 leading -> ClusterNetworksApi.attach(leading, body))
                         .orElseThrow(LeaderGate::leaderless);
-        return AttachedContainerJson.read(JsonBodies.parse(given.bytes()));
+        return AttachedContainerJson.read(JsonBodies.parse(JsonBodies.document(given)));
     }
 
     /// Whether this node knows an attachment.
@@ -200,7 +199,7 @@ public final class Attachments implements LoopWork {
         if (answer.status() != 200) {
             return; // without the engine's list no container counts as gone
         }
-        Map<String, Container> present = byKey(answer.json());
+        Map<String, Container> present = byKey(answer.objects());
         var gone = new ArrayList<String>();
         for (AttachedContainer each : known) {
             String key = each.id().substring(0, each.id().indexOf('.'));
@@ -217,17 +216,15 @@ public final class Attachments implements LoopWork {
         detach(gone);
     }
 
-    private static Map<String, Container> byKey(Json list) {
+    private static Map<String, Container> byKey(List<JsonObject> list) {
         var present = new HashMap<String, Container>();
-        for (Json each : NetworkAnswers.elements(list)) {
-            if (each instanceof Json.Obj(var members)
-                    && members.get("Names") instanceof Json.Arr(var names)
-                    && !names.isEmpty()
-                    && names.getFirst() instanceof Json.Text(var name)) {
-                String id = NetworkAnswers.text(each, "Id");
-                var container = new Container(id, name.replaceFirst("^/", ""));
+        for (JsonObject each : list) {
+            List<String> names = each.texts("Names");
+ if (!names.isEmpty()) {
+                String id = each.text("Id");
+                var container = new Container(id, names.getFirst().replaceFirst("^/", ""));
                 present.put(id, container);
-                present.put(NetworkAnswers.label(each, LABEL), container);
+                present.put(each.text("Labels", LABEL), container);
             }
         }
         return present;

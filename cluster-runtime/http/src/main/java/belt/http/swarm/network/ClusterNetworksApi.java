@@ -1,9 +1,9 @@
 package belt.http.swarm.network;
 
 import belt.core.BeltException;
+import belt.core.json.JsonObject;
 import belt.http.dto.AttachedContainerJson;
 import belt.http.dto.NetworkJson;
-import belt.http.json.Json;
 import belt.http.json.JsonBodies;
 import belt.http.server.Exchange;
 import belt.http.server.Permission;
@@ -28,6 +28,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
 
@@ -83,12 +84,12 @@ public final class ClusterNetworksApi {
                                 send(exchange, detach(cluster, exchange.body(BODY_LIMIT_BYTES)))));
     }
 
-    private static void send(Exchange exchange, Json answer) {
-        exchange.send(200, "application/json", answer.bytes());
+    private static void send(Exchange exchange, Object answer) {
+        exchange.send(200, "application/json", JsonBodies.document(answer));
     }
 
     /// The networks that match the request's filters.
-    static Json list(Store store, Exchange exchange) throws IOException {
+    static Object list(Store store, Exchange exchange) throws IOException {
         Filters filters = Filters.parse(exchange, FILTERS);
         for (String type : filters.all("type")) {
             if (!type.equals("custom") && !type.equals("builtin")) {
@@ -105,8 +106,8 @@ public final class ClusterNetworksApi {
                 out.array(found, (o, each) -> NetworkJson.write(o, each, NetworkJson.Users.NONE)));
     }
 
-    private static Json json(Consumer<JsonWriter> body) throws IOException {
-        return Json.parse(JsonBodies.bytes(body));
+    private static Object json(Consumer<JsonWriter> body) throws IOException {
+        return Objects.requireNonNull(JsonObject.parseAny(JsonBodies.bytes(body)));
     }
 
     /// Names and ids match partially, as in Docker.
@@ -136,7 +137,7 @@ public final class ClusterNetworksApi {
     /// The network by id, name, or id prefix.
     ///
     /// @throws ApiError 404 if there is none
-    static Json inspect(Store store, Exchange exchange, String name) throws IOException {
+    static Object inspect(Store store, Exchange exchange, String name) throws IOException {
         boolean verbose = exchange.query().lenientFlag("verbose");
         record Found(Network network, NetworkJson.Users users) {}
         Found found =
@@ -150,7 +151,7 @@ public final class ClusterNetworksApi {
     /// Assigns addresses to a container.
     ///
     /// @param body an {@link AttachedContainerJson}, like the response
-    static Json attach(LocalNode.Standing.Leading cluster, byte[] body) throws IOException {
+    static Object attach(LocalNode.Standing.Leading cluster, byte[] body) throws IOException {
         AttachedContainer wanted = AttachedContainerJson.read(JsonBodies.parse(body));
         AttachedContainer given = cluster.control().attachContainer(wanted);
         return json(out -> AttachedContainerJson.write(out, given));
@@ -159,15 +160,15 @@ public final class ClusterNetworksApi {
     /// Releases the addresses of containers.
     ///
     /// @param body `{"IDs": [...]}`, the ids of their attachments
-    static Json detach(LocalNode.Standing.Leading cluster, byte[] body) {
+    static Object detach(LocalNode.Standing.Leading cluster, byte[] body) {
         cluster.control().detachContainers(JsonBodies.parse(body).texts("IDs"));
-        return new Json.Obj(Map.of());
+        return Map.of();
     }
 
     /// Removes unused networks, except the ingress network.
     ///
     /// @return their names
-    static Json prune(LocalNode.Standing.Leading cluster, Exchange exchange) {
+    static Object prune(LocalNode.Standing.Leading cluster, Exchange exchange) {
         Filters filters = Filters.parse(exchange, Set.of("label", "label!", "until"));
         List<Network> unused =
                 cluster.store()
@@ -177,15 +178,15 @@ public final class ClusterNetworksApi {
                                         .filter(each -> matches(view, each, filters))
                                         .filter(each -> NetworkUse.of(view, each).isEmpty())
                                         .toList());
-        var removed = new ArrayList<Json>();
+        var removed = new ArrayList<String>();
         for (Network network : unused) {
             try {
                 cluster.control().removeNetwork(network.id());
-                removed.add(new Json.Text(network.spec().name()));
+                removed.add(network.spec().name());
             } catch (BeltException.InvalidInput | BeltException.NotFound e) {
                 // it is in use or removed meanwhile
             }
         }
-        return new Json.Arr(removed);
+        return removed;
     }
 }

@@ -1,6 +1,7 @@
 package belt.http.swarm.network;
 
-import belt.http.json.Json;
+import belt.core.json.JsonObject;
+import belt.http.json.JsonBodies;
 import belt.http.relay.Engine;
 import belt.http.relay.EngineForClient;
 import belt.http.server.ApiHandler;
@@ -42,7 +43,7 @@ public record ContainerViews(NetworkFinder finder, Engine engine, ApiHandler pas
                 answer.status(),
                 "application/json",
                 answer.status() == 200
-                        ? withClusterIds(answer.json(), ids).bytes()
+                        ? JsonBodies.document(withClusterIds(answer.json(), ids))
                         : answer.bytes());
     }
 
@@ -82,16 +83,16 @@ public record ContainerViews(NetworkFinder finder, Engine engine, ApiHandler pas
             exchange.send(answer.status(), "application/json", answer.bytes());
             return;
         }
-        List<Json> containers =
-                NetworkAnswers.elements(answer.json()).stream()
+        List<JsonObject> containers =
+                answer.objects().stream()
                         .filter(each ->
                                 tasks.isEmpty()
                                         || tasks.contains(
-                                                !NetworkAnswers.label(each, TASK_LABEL).isEmpty()))
+                                                !each.text("Labels", TASK_LABEL).isEmpty()))
                         .limit(limit == 0 ? Long.MAX_VALUE : limit)
                         .map(each -> withClusterIds(each, ids))
                         .toList();
-        exchange.send(200, "application/json", new Json.Arr(containers).bytes());
+        exchange.send(200, "application/json", JsonBodies.document(containers));
     }
 
     private Map<String, String> clusterIds() {
@@ -123,23 +124,18 @@ public record ContainerViews(NetworkFinder finder, Engine engine, ApiHandler pas
                         .map(Map.Entry::getKey));
     }
 
-    private static Json withClusterIds(Json container, Map<String, String> ids) {
-        if (container instanceof Json.Obj(var members)) {
-            if (members.get("NetworkSettings") instanceof Json.Obj(var settings)
-                    && settings.get("Networks") instanceof Json.Obj(var networks)) {
-                networks.values().forEach(each -> replace(each, "NetworkID", ids));
-            }
-            if (members.get("HostConfig") instanceof Json.Obj config) {
-                replace(config, "NetworkMode", ids);
-            }
+    private static JsonObject withClusterIds(JsonObject container, Map<String, String> ids) {
+        for (String network : container.object("NetworkSettings", "Networks").names()) {
+            replace(container, ids, "NetworkSettings", "Networks", network, "NetworkID");
         }
+        replace(container, ids, "HostConfig", "NetworkMode");
         return container;
     }
 
-    private static void replace(Json object, String member, Map<String, String> ids) {
-        String id = ids.get(NetworkAnswers.text(object, member));
-        if (id != null && object instanceof Json.Obj(var members)) {
-            members.put(member, new Json.Text(id));
+    private static void replace(JsonObject container, Map<String, String> ids, String... path) {
+        String id = ids.get(container.text(path));
+        if (id != null) {
+            container.put(id, path);
         }
     }
 }

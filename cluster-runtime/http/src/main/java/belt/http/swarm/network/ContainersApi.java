@@ -1,7 +1,8 @@
 package belt.http.swarm.network;
 
 import belt.core.RandomId;
-import belt.http.json.Json;
+import belt.core.json.JsonObject;
+import belt.http.json.JsonBodies;
 import belt.http.relay.Engine;
 import belt.http.server.ApiHandler;
 import belt.http.server.Exchange;
@@ -65,7 +66,7 @@ public final class ContainersApi {
                     finder.isWorker()
                             ? onWorker(name)
                             : finder.find(name, "", exchange)
-                                    .map(network -> NetworkAnswers.text(network, "Id"));
+                                    .map(network -> network.text("Id"));
             found.ifPresent(id -> ours.computeIfAbsent(id, _ -> new LinkedHashSet<>()).add(name));
         }
         return ours;
@@ -112,7 +113,7 @@ public final class ContainersApi {
                                 attached.attachment());
             }
             container.get().label(Attachments.LABEL, key);
-            exchange.rewrite(exchange.path(), container.get().body().bytes());
+            exchange.rewrite(exchange.path(), JsonBodies.document(container.get().body()));
             passThrough.answer(exchange);
             if (exchange.status() == 201) {
                 given.clear();
@@ -124,9 +125,9 @@ public final class ContainersApi {
         attachments.reconcile(); // the engine has assigned a name by now
     }
 
-    private record Joining(Json.Obj body, Json container) {
+    private record Joining(JsonObject body, JsonObject container) {
         String containerId() {
-            return NetworkAnswers.text(container, "Id");
+            return container.text("Id");
         }
     }
 
@@ -134,14 +135,9 @@ public final class ContainersApi {
     ///
     /// @return empty if only the engine is concerned
     private Optional<Joining> joining(Exchange exchange) throws IOException, InterruptedException {
-        Json sent;
-        try {
-            sent = Json.parse(exchange.body(BODY_LIMIT_BYTES));
-        } catch (IOException e) {
-            return Optional.empty(); // the engine reports the error more precisely
-        }
-        String name = NetworkAnswers.text(sent, "Container");
-        if (!(sent instanceof Json.Obj body) || name.isEmpty()) {
+        JsonObject body = JsonBodies.findObject(exchange.body(BODY_LIMIT_BYTES)).orElseGet(JsonObject::empty);
+ String name = body.text("Container");
+ if (name.isEmpty()) {
             return Optional.empty();
         }
         return engine.find("/containers/" + NetworkFinder.encode(name) + "/json")
@@ -157,22 +153,22 @@ public final class ContainersApi {
             return;
         }
         String id = ours.keySet().iterator().next();
-        Json.Obj body = joining.get().body();
-        EndpointSettings spec = EndpointSettings.of(body.members().get("EndpointConfig"));
+        JsonObject body = joining.get().body();
+        EndpointSettings spec = new EndpointSettings(body.object("EndpointConfig"));
         String key = joining.get().containerId();
         boolean before = attachments.isKnown(Attachments.id(key, id));
         AttachedContainer attached =
                 attachments.attach(
                         key,
-                        NetworkAnswers.text(joining.get().container(), "Name")
+                        joining.get().container().text("Name")
                                 .replaceFirst("^/", ""),
                         spec.aliases(),
                         new NetworkAttachment(id, spec.addresses()));
         boolean connected = false;
         try {
             String engineId = networks.ensure(attachments.network(id));
-            body.members().put("EndpointConfig", spec.settled(attached.attachment()));
-            exchange.rewrite("/networks/" + engineId + "/connect", body.bytes());
+            body.put(spec.settled(attached.attachment()), "EndpointConfig");
+            exchange.rewrite("/networks/" + engineId + "/connect", JsonBodies.document(body));
             passThrough.answer(exchange);
             connected = exchange.status() < 400;
         } finally {
@@ -186,22 +182,18 @@ public final class ContainersApi {
             throws IOException, InterruptedException {
         Map<String, Set<String>> ours = ours(Set.of(parts.getFirst()), exchange);
         Optional<Joining> joining = ours.isEmpty() ? Optional.empty() : joining(exchange);
-        Optional<Json> standIn = ours.keySet().stream().findFirst().flatMap(finder::standIn);
+        Optional<JsonObject> standIn = ours.keySet().stream().findFirst().flatMap(finder::standIn);
         if (joining.isEmpty() || standIn.isEmpty()) {
             passThrough.answer(exchange);
             return;
         }
         String id = ours.keySet().iterator().next();
         exchange.rewrite(
-                "/networks/" + NetworkAnswers.text(standIn.get(), "Id") + "/disconnect",
-                joining.get().body().bytes());
+                "/networks/" + standIn.get().text("Id") + "/disconnect",
+                JsonBodies.document(joining.get().body()));
         passThrough.answer(exchange);
         if (exchange.status() < 400) {
-            Json container = joining.get().container();
-            String label =
-                    container instanceof Json.Obj(var members) && members.containsKey("Config")
-                            ? NetworkAnswers.label(members.get("Config"), Attachments.LABEL)
-                            : "";
+            String label = joining.get().container().text("Config", "Labels", Attachments.LABEL);
             attachments.detach(
                     List.of(
                             Attachments.id(joining.get().containerId(), id),

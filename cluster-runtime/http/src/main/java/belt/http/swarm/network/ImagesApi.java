@@ -1,6 +1,7 @@
 package belt.http.swarm.network;
 
-import belt.http.json.Json;
+import belt.core.json.JsonObject;
+import belt.http.json.JsonBodies;
 import belt.http.relay.Engine;
 import belt.http.relay.EngineForClient;
 import belt.http.server.ApiHandler;
@@ -43,7 +44,7 @@ public final class ImagesApi {
         if (!engine.isConfigured()) {
             throw ApiError.notFound("this node has no engine to query a registry for " + name);
         }
-        Optional<Json> image = engine.find("/images/" + path(name) + "/json");
+        Optional<JsonObject> image = engine.find("/images/" + path(name) + "/json");
         if (image.isPresent() && !cameFromRegistry(name, image.get(), exchange)) {
             throw ApiError.notFound(name + " exists only on this node, not in a registry");
         }
@@ -52,7 +53,7 @@ public final class ImagesApi {
             return;
         }
         Engine.Answer answer = ask(name, exchange);
-        exchange.send(answer.status(), "application/json", answer.json().bytes());
+        exchange.send(answer.status(), "application/json", JsonBodies.document(answer.value()));
     }
 
     private Engine.Answer ask(String name, Exchange exchange)
@@ -85,16 +86,15 @@ public final class ImagesApi {
 
     /// The engine's classic store has digests only for pulled and pushed images. That of containerd gives every image its
     /// id as digest, so the registry is asked whether it has this very image, and not just one of its name.
-    private boolean cameFromRegistry(String name, Json image, Exchange exchange)
+    private boolean cameFromRegistry(String name, JsonObject image, Exchange exchange)
             throws IOException, InterruptedException {
-        if (!(image instanceof Json.Obj(var members))
-                || !(members.get("RepoDigests") instanceof Json.Arr(var digests))
-                || digests.isEmpty()) {
+        List<String> digests = image.texts("RepoDigests");
+ if (digests.isEmpty()) {
             return false;
         }
-        String byId = "@" + NetworkAnswers.text(image, "Id");
+        String byId = "@" + image.text("Id");
         boolean containerd =
-                digests.getFirst() instanceof Json.Text(var digest) && digest.endsWith(byId);
+                digests.getFirst().endsWith(byId);
         if (!containerd || name.contains("@")) {
             return true;
         }
@@ -102,7 +102,7 @@ public final class ImagesApi {
         Engine.Answer answer = ask(repository + byId, exchange);
         if (answer.status() != 200 && answer.status() != 404) {
             // A refusal says nothing about the image, and the client needs its reason.
-            throw new ApiError(answer.status(), NetworkAnswers.text(answer.json(), "message"));
+            throw new ApiError(answer.status(), answer.json().text("message"));
         }
         return answer.status() == 200;
     }

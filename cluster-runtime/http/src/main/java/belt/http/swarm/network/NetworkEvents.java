@@ -1,6 +1,6 @@
 package belt.http.swarm.network;
 
-import belt.http.json.Json;
+import belt.core.json.JsonObject;
 import belt.http.server.Exchange;
 import belt.http.swarm.node.Filters;
 import java.io.IOException;
@@ -49,13 +49,11 @@ public final class NetworkEvents {
 
     public byte[] translated(byte[] line) throws IOException {
         String text = new String(line, StandardCharsets.UTF_8);
-        if (!text.contains(OF_STAND_IN)
-                || !(Json.parse(line) instanceof Json.Obj event)
-                || !NetworkAnswers.text(event, "Type").equals("network")
-                || !(event.members().get("Actor") instanceof Json.Obj actor)) {
+        JsonObject event = text.contains(OF_STAND_IN) ? JsonObject.parse(line) : JsonObject.empty();
+ if (!event.text("Type").equals("network") || !event.has("Actor")) {
             return line;
         }
-        String id = NetworkAnswers.text(actor, "ID");
+        String id = event.text("Actor", "ID");
         if (!ids.containsKey(id)) {
             learn();
         }

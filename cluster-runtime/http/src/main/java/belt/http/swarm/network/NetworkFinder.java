@@ -1,6 +1,6 @@
 package belt.http.swarm.network;
 
-import belt.http.json.Json;
+import belt.core.json.JsonObject;
 import belt.http.relay.Engine;
 import belt.http.server.Exchange;
 import belt.http.swarm.node.LeaderGate;
@@ -49,17 +49,17 @@ public final class NetworkFinder {
     /// that only matches by id prefix.
     ///
     /// @param query with `?`, or empty
-    Optional<Json> find(String name, String query, Exchange exchange)
+    Optional<JsonObject> find(String name, String query, Exchange exchange)
             throws IOException, InterruptedException {
         if (ON_EVERY_NODE.contains(name) || isOutside()) {
             return Optional.empty();
         }
-        Optional<Json> found;
+        Optional<JsonObject> found;
         try {
             found =
                     gate.find(
                             ClusterNetworksApi.PATH + "/" + encode(name) + query,
-                            store -> ClusterNetworksApi.inspect(store, exchange, name));
+                            store -> ClusterNetworksApi.inspect(store, exchange, name)).map(value -> value instanceof Map<?, ?> map ? JsonObject.of(map) : JsonObject.empty());
         } catch (ApiError e) {
             if (e.status() == 404) {
                 return Optional.empty();
@@ -67,43 +67,43 @@ public final class NetworkFinder {
             throw e;
         }
         return found.filter(each ->
-                NetworkAnswers.text(each, "Id").equals(name)
-                        || NetworkAnswers.text(each, "Name").equalsIgnoreCase(name)
+                each.text("Id").equals(name)
+                        || each.text("Name").equalsIgnoreCase(name)
                         || engine.find("/networks/" + encode(name)).isEmpty());
     }
 
     /// The engine's stand-in for a cluster network.
     ///
     /// @param id the cluster network's
-    Optional<Json> standIn(String id) {
+    Optional<JsonObject> standIn(String id) {
         String filter = "{\"label\":[\"" + LABEL + "=" + id + "\"]}";
-        return engine.find("/networks?filters=" + encode(filter))
-                .flatMap(list -> NetworkAnswers.elements(list).stream().findFirst());
+        return engine.list("/networks?filters=" + encode(filter))
+                .stream().findFirst();
     }
 
     /// The ids of all stand-ins, each with that of its cluster network.
     public Map<String, String> clusterIds() {
         var ids = new LinkedHashMap<String, String>();
-        engine.find("/networks?filters=" + encode("{\"label\":[\"" + LABEL + "\"]}")).stream()
-                .flatMap(list -> NetworkAnswers.elements(list).stream())
-                .filter(each -> !NetworkAnswers.label(each, LABEL).isEmpty())
+        engine.list("/networks?filters=" + encode("{\"label\":[\"" + LABEL + "\"]}")).stream()
+                
+                .filter(each -> !each.text("Labels", LABEL).isEmpty())
                 .forEach(each ->
                         ids.put(
-                                NetworkAnswers.text(each, "Id"),
-                                NetworkAnswers.label(each, LABEL)));
+                                each.text("Id"),
+                                each.text("Labels", LABEL)));
         return ids;
     }
 
     /// Whether the engine has a network with this name or id that is not a stand-in.
     boolean isOfEngine(String name) {
         return engine.find("/networks/" + encode(name))
-                .filter(each -> NetworkAnswers.label(each, LABEL).isEmpty())
+                .filter(each -> each.text("Labels", LABEL).isEmpty())
                 .isPresent();
     }
 
-    Optional<Json> standInNamed(String name) {
+    Optional<JsonObject> standInNamed(String name) {
         return engine.find("/networks/" + encode(name))
-                .filter(each -> !NetworkAnswers.label(each, LABEL).isEmpty());
+                .filter(each -> !each.text("Labels", LABEL).isEmpty());
     }
 
     /// Whether this node cannot query the leader. It then knows the cluster's networks only from its stand-ins.
@@ -112,37 +112,25 @@ public final class NetworkFinder {
     }
 
     /// The cluster network with this name or id, as far as a worker knows it.
-    Optional<Json> findOnWorker(String name) {
+    Optional<JsonObject> findOnWorker(String name) {
         return isWorker()
                 ? standInNamed(name)
                         .or(() ->
                                 standIn(name)
                                         .flatMap(each ->
-                                                standInNamed(NetworkAnswers.text(each, "Id"))))
+                                                standInNamed(each.text("Id"))))
                         .map(NetworkFinder::asCluster)
                 : Optional.empty();
     }
 
     /// The cluster network of a stand-in.
-    static Json asCluster(Json standIn) {
-        var members = new LinkedHashMap<String, Json>();
-        if (standIn instanceof Json.Obj(var own)) {
-            members.putAll(own);
-        }
-        members.put("Id", new Json.Text(NetworkAnswers.label(standIn, LABEL)));
-        members.put("Scope", new Json.Text("swarm"));
-        members.put("Driver", new Json.Text(NetworkSpec.OVERLAY));
-        members.put(
-                "Ingress",
-                new Json.Bool(
-                        !NetworkAnswers.label(standIn, INGRESS).isEmpty()
-                                || NetworkAnswers.text(standIn, "Name").equals("ingress")));
-        if (members.get("Labels") instanceof Json.Obj(var labels)) {
-            var others = new LinkedHashMap<>(labels);
-            others.remove(LABEL);
-            others.remove(INGRESS);
-            members.put("Labels", new Json.Obj(others));
-        }
-        return new Json.Obj(members);
+    static JsonObject asCluster(JsonObject standIn) {
+        return JsonObject.of(standIn.members())
+                .put(standIn.text("Labels", LABEL), "Id")
+                .put("swarm", "Scope")
+                .put(NetworkSpec.OVERLAY, "Driver")
+                .put(!standIn.text("Labels", INGRESS).isEmpty() || standIn.text("Name").equals("ingress"), "Ingress")
+                .remove("Labels", LABEL)
+                .remove("Labels", INGRESS);
     }
 }

@@ -1,13 +1,10 @@
 package belt.http.swarm.network;
 
-import static belt.http.swarm.network.NetworkAnswers.elements;
-import static belt.http.swarm.network.NetworkAnswers.label;
-import static belt.http.swarm.network.NetworkAnswers.text;
 import static belt.http.swarm.network.NetworkFinder.LABEL;
 import static belt.http.swarm.network.NetworkFinder.ON_EVERY_NODE;
 import static belt.http.swarm.network.NetworkFinder.encode;
 
-import belt.http.json.Json;
+import belt.core.json.JsonObject;
 import belt.http.json.JsonBodies;
 import belt.http.relay.Engine;
 import belt.http.relay.EngineForClient;
@@ -25,16 +22,13 @@ import belt.model.Network;
 import belt.model.NetworkSpec;
 import belt.spec.ApiError;
 import belt.spec.check.NetworkCheck;
-import belt.spec.json.Fields;
 import belt.spec.json.JsonWriter;
 import belt.spec.json.NetworkSpecJson;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -85,12 +79,11 @@ public final class NetworksApi {
             passThrough.answer(exchange);
             return;
         }
-        List<Json> all = new ArrayList<>();
-        Optional<Json> ours =
-                gate.find(
+        List<JsonObject> all = new ArrayList<>();
+        Optional<Object> ours = gate.find(
                         ClusterNetworksApi.PATH + query(exchange),
                         store -> ClusterNetworksApi.list(store, exchange));
-        ours.ifPresent(each -> all.addAll(elements(each)));
+        ours.ifPresent(each -> all.addAll(JsonObject.objectsIn(each)));
         if (engine.isConfigured()) {
             Engine.Answer answer =
                     ask(
@@ -101,8 +94,8 @@ public final class NetworksApi {
                 return;
             }
             if (answer.status() == 200) {
-                for (Json each : elements(answer.json())) {
-                    if (label(each, LABEL).isEmpty()) {
+                for (JsonObject each : answer.objects()) {
+                    if (each.text("Labels", LABEL).isEmpty()) {
                         all.add(each);
                     } else if (finder.isWorker()) {
                         all.add(NetworkFinder.asCluster(each));
@@ -110,7 +103,7 @@ public final class NetworksApi {
                 }
             }
         }
-        exchange.send(200, "application/json", new Json.Arr(all).bytes());
+        exchange.send(200, "application/json", JsonBodies.document(all));
     }
 
     /// If the engine does not respond, the cluster's networks are still shown.
@@ -130,13 +123,13 @@ public final class NetworksApi {
             exchange.json(200, json -> onEveryNode(json, name));
             return;
         }
-        Optional<Json> ours =
+        Optional<JsonObject> ours =
                 scope.equals("local")
                         ? Optional.empty()
                         : finder.find(name, query(exchange), exchange)
                                 .or(() -> finder.findOnWorker(name));
         if (ours.isPresent()) {
-            exchange.send(200, "application/json", withContainers(ours.get()).bytes());
+            exchange.send(200, "application/json", JsonBodies.document(withContainers(ours.get())));
         } else if (scope.equals("swarm") && !finder.isOutside()) {
             throw notFound(name);
         } else {
@@ -158,19 +151,12 @@ public final class NetworksApi {
     }
 
     /// The containers of this node, which only its engine knows.
-    private Json withContainers(Json network) {
-        Optional<Json> own =
-                finder.standIn(text(network, "Id"))
-                        .flatMap(each -> engine.find("/networks/" + encode(text(each, "Id"))));
-        if (own.isEmpty()
-                || !(own.get() instanceof Json.Obj(var members))
-                || !(members.get("Containers") instanceof Json.Obj containers)
-                || !(network instanceof Json.Obj(var ours))) {
-            return network;
-        }
-        Map<String, Json> merged = new LinkedHashMap<>(ours);
-        merged.put("Containers", containers);
-        return new Json.Obj(merged);
+    private JsonObject withContainers(JsonObject network) {
+        finder.standIn(network.text("Id"))
+                .flatMap(each -> engine.find("/networks/" + encode(each.text("Id"))))
+                .filter(own -> own.has("Containers"))
+                .ifPresent(own -> network.put(own.object("Containers"), "Containers"));
+        return network;
     }
 
     private static void onEveryNode(JsonWriter json, String name) {
@@ -187,7 +173,7 @@ public final class NetworksApi {
 
     private void create(Exchange exchange, List<String> parts)
             throws IOException, InterruptedException {
-        Optional<Fields> body = fields(exchange.body(BODY_LIMIT_BYTES));
+        Optional<JsonObject> body = fields(exchange.body(BODY_LIMIT_BYTES));
         if (body.isPresent() && NetworkSpecJson.isForCluster(body.get())) {
             if (local.standing() instanceof LocalNode.Standing.Worker) {
                 throw new ApiError(
@@ -208,11 +194,11 @@ public final class NetworksApi {
     private boolean isNameOfCluster(String name, Exchange exchange)
             throws IOException, InterruptedException {
         return finder.find(name, "", exchange)
-                .filter(each -> text(each, "Name").equalsIgnoreCase(name))
+                .filter(each -> each.text("Name").equalsIgnoreCase(name))
                 .isPresent();
     }
 
-    private static Optional<Fields> fields(byte[] body) {
+    private static Optional<JsonObject> fields(byte[] body) {
         try {
             return Optional.of(JsonBodies.parse(body));
         } catch (ApiError e) {
@@ -280,7 +266,7 @@ public final class NetworksApi {
             passThrough.answer(exchange);
             return;
         }
-        List<Json> removed = new ArrayList<>();
+        List<Object> removed = new ArrayList<>();
         if (engine.isConfigured()) {
             removed.addAll(
                     new EnginePrune(engine, Filters.parse(exchange, PRUNE_FILTERS), Instant.now())
@@ -291,16 +277,10 @@ public final class NetworksApi {
                         ClusterNetworksApi.PATH + "/prune" + query(exchange),
                         null,
                         cluster -> ClusterNetworksApi.prune(cluster, exchange))
-                .ifPresent(names -> removed.addAll(elements(names)));
+                .ifPresent(names -> removed.addAll(names instanceof List<?> list ? list : List.of()));
         exchange.send(
                 200,
                 "application/json",
-                new Json.Obj(
-                                Map.of(
-                                        "NetworksDeleted",
-                                        removed.isEmpty()
-                                                ? new Json.Null()
-                                                : new Json.Arr(removed)))
-                        .bytes());
+                JsonBodies.document(JsonObject.empty().put(removed.isEmpty() ? null : removed, "NetworksDeleted")));
     }
 }

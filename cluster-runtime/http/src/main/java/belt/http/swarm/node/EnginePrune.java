@@ -1,11 +1,10 @@
 package belt.http.swarm.node;
 
 import belt.core.Durations;
-import belt.http.json.Json;
+import belt.core.json.JsonObject;
 import belt.http.json.JsonBodies;
 import belt.http.relay.Engine;
 import belt.spec.ApiError;
-import belt.spec.json.Fields;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -58,21 +57,21 @@ public final class EnginePrune {
     /// Removes the unused networks that do not have a label.
     ///
     /// @return their names
-    public List<Json> networks(String keptLabel) throws IOException {
-        var removed = new ArrayList<Json>();
-        for (Fields each : list("/networks" + UNUSED)) {
+    public List<String> networks(String keptLabel) throws IOException {
+        var removed = new ArrayList<String>();
+        for (JsonObject each : list("/networks" + UNUSED)) {
             if (each.text("Scope").equals("local")
                     && !each.flag("ConfigOnly")
                     && !each.textMap("Labels").containsKey(keptLabel)
                     && matches(each, Instant.parse(each.text("Created")))
                     && remove("/networks/", each.text("Id")).isPresent()) {
-                removed.add(new Json.Text(each.text("Name")));
+                removed.add(each.text("Name"));
             }
         }
         return removed;
     }
 
-    boolean matches(Fields object, Instant created) {
+    boolean matches(JsonObject object, Instant created) {
         Map<String, String> labels = object.textMap("Labels");
         return !created.isAfter(until)
                 && hasAll("label", labels)
@@ -99,14 +98,12 @@ public final class EnginePrune {
         };
     }
 
-    Fields read(String target) throws IOException {
-        return JsonBodies.parse(require(engine.get(target)).bytes());
+    JsonObject read(String target) throws IOException {
+        return require(engine.get(target)).json();
     }
 
-    List<Fields> list(String target) throws IOException {
-        return require(engine.get(target)).json() instanceof Json.Arr(var all)
-                ? all.stream().map(each -> JsonBodies.parse(each.bytes())).toList()
-                : List.of();
+    List<JsonObject> list(String target) throws IOException {
+        return require(engine.get(target)).objects();
     }
 
     /// Never uses force, so the engine keeps an object that has come into use since it was listed.

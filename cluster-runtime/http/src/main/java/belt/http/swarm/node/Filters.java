@@ -1,11 +1,10 @@
 package belt.http.swarm.node;
 
-import belt.http.json.Json;
+import belt.core.json.JsonObject;
 import belt.http.json.JsonBodies;
 import belt.http.server.Exchange;
 import belt.spec.ApiError;
 import belt.spec.json.JsonWriter;
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -42,32 +41,17 @@ public final class Filters {
         if (text.isBlank()) {
             return values;
         }
-        Json json;
-        try {
-            json = Json.parse(text.getBytes(StandardCharsets.UTF_8));
-        } catch (IOException e) {
-            throw ApiError.badRequest("invalid filter: " + text);
+        JsonObject filters =
+                JsonBodies.findObject(text.getBytes(StandardCharsets.UTF_8))
+                        .orElseThrow(() -> ApiError.badRequest("invalid filter: " + text));
+        for (String key : filters.names()) {
+            switch (filters.find(key)) {
+                case Map<?, ?> _ -> values.put(key, filters.object(key).names());
+                case List<?> list -> values.put(key, list.stream().map(each -> each instanceof String word ? word : "").toList());
+                case null, default -> throw ApiError.badRequest("invalid filter: " + text);
+            }
         }
-        if (!(json instanceof Json.Obj object)) {
-            throw ApiError.badRequest("invalid filter: " + text);
-        }
-        object.members()
-                .forEach((key, value) -> {
-                    switch (value) {
-                        case Json.Obj set -> values.put(key, List.copyOf(set.members().keySet()));
-                        case Json.Arr list -> values.put(key, texts(list));
-                        default -> throw ApiError.badRequest("invalid filter: " + text);
-                    }
-                });
         return values;
-    }
-
-    private static List<String> texts(Json.Arr list) {
-        List<String> texts = new ArrayList<>();
-        for (Json each : list.elements()) {
-            texts.add(each instanceof Json.Text word ? word.value() : "");
-        }
-        return texts;
     }
 
     /// Parses them for the engine, which knows the keys.

@@ -1,7 +1,7 @@
 package belt.http.swarm.node;
 
+import belt.core.json.JsonObject;
 import belt.http.dto.SwarmJson;
-import belt.http.json.Json;
 import belt.http.json.JsonBodies;
 import belt.http.relay.Engine;
 import belt.http.relay.EngineForClient;
@@ -14,10 +14,7 @@ import belt.spec.json.Words;
 import belt.store.Store;
 import belt.store.View;
 import java.io.IOException;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -48,24 +45,14 @@ public final class InfoApi {
     }
 
     private void info(Exchange exchange) throws IOException {
-        Map<String, Json> members = new LinkedHashMap<>();
-        switch (engine.find(new EngineForClient(engine, exchange).versioned("/info"))
-                .orElseGet(own::document)) {
-            case Json.Obj object -> members.putAll(object.members());
-            default -> throw new IOException("the engine's info is not a JSON object");
-        }
+        JsonObject info = engine.find(new EngineForClient(engine, exchange).versioned("/info")).orElseGet(own::document);
         Optional<Counts> counts = counts();
         boolean warn = counts.map(c -> c.managers() == 2).orElse(false);
-        members.put("Swarm", Json.parse(JsonBodies.bytes(json -> swarm(json, counts, warn))));
+        info.put(JsonObject.parse(JsonBodies.bytes(json -> swarm(json, counts, warn))), "Swarm");
         if (warn) {
-            List<Json> warnings = new ArrayList<>();
-            if (members.get("Warnings") instanceof Json.Arr before) {
-                warnings.addAll(before.elements());
-            }
-            warnings.add(new Json.Text(TWO_MANAGERS));
-            members.put("Warnings", new Json.Arr(warnings));
+            info.add(TWO_MANAGERS, "Warnings");
         }
-        exchange.send(200, "application/json", new Json.Obj(members).bytes());
+        exchange.send(200, "application/json", JsonBodies.document(info));
     }
 
     private Optional<Counts> counts() {

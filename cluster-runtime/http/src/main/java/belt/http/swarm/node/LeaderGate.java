@@ -1,7 +1,6 @@
 package belt.http.swarm.node;
 
 import belt.core.Deadline;
-import belt.http.json.Json;
 import belt.http.relay.Engine;
 import belt.http.relay.LeaderForwarder;
 import belt.http.server.ClientRights;
@@ -16,6 +15,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -158,7 +158,8 @@ public final class LeaderGate {
     /// Handles a query if this node is the leader.
     @FunctionalInterface
     public interface Here<T> {
-        Json answer(T state) throws IOException;
+        /// @return a JSON tree: a map or a list
+        Object answer(T state) throws IOException;
     }
 
     /// Requests data from the leader that this node needs for its own response.
@@ -167,7 +168,7 @@ public final class LeaderGate {
     /// @param here handles the request if this node is the leader
     /// @return empty on nodes that are not managers
     /// @throws ApiError with the leader's error, or if there is no leader
-    public Optional<Json> ask(
+    public Optional<Object> ask(
             String method,
             String target,
             byte @Nullable [] body,
@@ -196,7 +197,7 @@ public final class LeaderGate {
                                 forwarder.ask(leader, () -> follows(leader), method, target, body);
                         if (answer.status() < 400) {
                             lastWaitTimedOut = false;
-                            return Optional.of(answer.json());
+                            return Optional.of(Objects.requireNonNullElse(answer.value(), Map.of()));
                         }
                         if (answer.status() != 503) {
                             throw refusal(answer);
@@ -221,8 +222,7 @@ public final class LeaderGate {
     private static ApiError refusal(Engine.Answer answer) throws IOException {
         return new ApiError(
                 answer.status(),
-                answer.json() instanceof Json.Obj(var members)
-                                && members.get("message") instanceof Json.Text(var text)
+                answer.json().find("message") instanceof String text
                         ? text
                         : "the leader returned status " + answer.status());
     }
@@ -231,7 +231,7 @@ public final class LeaderGate {
     ///
     /// @param target the equivalent request to the leader
     /// @return empty on nodes that are not managers
-    public Optional<Json> find(String target, Here<Store> here)
+    public Optional<Object> find(String target, Here<Store> here)
             throws IOException, InterruptedException {
         try {
             return ask("GET", target, null, leading -> here.answer(leading.store()));

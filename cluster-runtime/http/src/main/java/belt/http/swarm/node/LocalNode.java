@@ -1,8 +1,8 @@
 package belt.http.swarm.node;
 
 import belt.core.Secret;
+import belt.core.json.JsonObject;
 import belt.http.dto.MetricsText;
-import belt.http.json.Json;
 import belt.model.Availability;
 import belt.model.Cluster;
 import belt.model.ClusterSpec;
@@ -201,7 +201,7 @@ public interface LocalNode {
     default void measure(MetricsText text) {}
 
     /// The state of the replicated log on this node, for `GET /belt/v1/raft`; `{}` on workers.
-    Json raft();
+    JsonObject raft();
 
     /// Empty unless the task is running on this node.
     default Optional<LocalTask> findTask(TaskId id) {

@@ -1,6 +1,7 @@
 package belt.http.swarm.node;
 
 import belt.core.ClaimLabel;
+import belt.core.json.JsonObject;
 import belt.http.dto.VolumeJson;
 import belt.http.server.Exchange;
 import belt.http.server.Permission;
@@ -11,7 +12,6 @@ import belt.model.NodeVolumes;
 import belt.model.StagedCopy;
 import belt.model.VolumeIdentity;
 import belt.spec.ApiError;
-import belt.spec.json.Fields;
 import belt.spec.json.JsonWriter;
 import belt.spec.json.Words;
 import java.io.IOException;
@@ -69,7 +69,7 @@ public final class NodeDiskApi {
         if (volume.contains("{") || !ClaimLabel.isClaimable(volume)) {
             throw ApiError.badRequest("'" + volume + "' is not a valid volume name");
         }
-        Fields body = Requests.body(exchange);
+        JsonObject body = Requests.body(exchange);
         switch (parts.getLast()) {
             case "stage" -> {
                 StagedCopy staged = disk.stage(volume, identity(body), body.textMap("Labels"));
@@ -99,7 +99,7 @@ public final class NodeDiskApi {
         exchange.empty(200);
     }
 
-    private static VolumeIdentity identity(Fields body) {
+    private static VolumeIdentity identity(JsonObject body) {
         VolumeIdentity identity = VolumeJson.readIdentity(body);
         if (identity == null || identity.generation() < 1) {
             throw ApiError.badRequest("an Identity with a positive Generation is required");

@@ -1,6 +1,6 @@
 package belt.http.swarm.node;
 
-import belt.http.json.Json;
+import belt.core.json.JsonObject;
 import belt.http.relay.SocketRelay;
 import belt.http.server.Exchange;
 import belt.http.server.Permission;
@@ -58,16 +58,14 @@ public final class NodeRelayApi {
 
     /// Asks the leader, because a node's status is not replicated.
     private String address(String node) throws IOException, InterruptedException {
-        Json found =
+        Object found =
                 gate.ask(
                                 "GET",
                                 "/nodes/" + URLEncoder.encode(node, StandardCharsets.UTF_8),
                                 null,
                                 leading -> inspect(leading.store(), node))
                         .orElseThrow(() -> new ApiError(503, "only managers relay connections"));
-        if (found instanceof Json.Obj details
-                && details.members().get("Status") instanceof Json.Obj status
-                && status.members().get("Addr") instanceof Json.Text(String address)
+        if (found instanceof Map<?, ?> details && JsonObject.of(details).find("Status", "Addr") instanceof String address
                 && !address.isEmpty()) {
             return address;
         }
@@ -75,8 +73,8 @@ public final class NodeRelayApi {
     }
 
     /// The part of `GET /nodes/ID` that contains the address.
-    private static Json inspect(Store store, String node) {
+    private static Object inspect(Store store, String node) {
         String address = store.read(view -> Lookup.node(view, node).status().address());
-        return new Json.Obj(Map.of("Status", new Json.Obj(Map.of("Addr", new Json.Text(address)))));
+        return Map.of("Status", Map.of("Addr", address));
     }
 }

@@ -1,6 +1,6 @@
 package belt.http.swarm.node;
 
-import belt.http.json.Json;
+import belt.core.json.JsonObject;
 import belt.http.json.JsonBodies;
 import belt.spec.json.JsonWriter;
 import java.io.IOException;
@@ -26,9 +26,9 @@ public record OwnInfo(
         labels = List.copyOf(labels);
     }
 
-    Json document() {
+    JsonObject document() {
         try {
-            return Json.parse(JsonBodies.bytes(this::write));
+            return JsonObject.parse(JsonBodies.bytes(this::write));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

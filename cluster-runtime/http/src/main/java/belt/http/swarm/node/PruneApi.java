@@ -1,13 +1,13 @@
 package belt.http.swarm.node;
 
-import belt.http.json.Json;
+import belt.core.json.JsonObject;
+import belt.http.json.JsonBodies;
 import belt.http.relay.Engine;
 import belt.http.relay.EngineForClient;
 import belt.http.relay.EnginePassThrough;
 import belt.http.server.Exchange;
 import belt.http.server.Permission;
 import belt.http.server.Router;
-import belt.spec.json.Fields;
 import java.io.File;
 import java.io.IOException;
 import java.time.Instant;
@@ -39,7 +39,7 @@ public record PruneApi(Engine engine, Needs needs, InstantSource clock) {
     }
 
     private interface Removal {
-        List<Json> run(EnginePrune prune) throws IOException, InterruptedException;
+        List<Object> run(EnginePrune prune) throws IOException, InterruptedException;
     }
 
     public void addTo(Router router) {
@@ -86,43 +86,37 @@ public record PruneApi(Engine engine, Needs needs, InstantSource clock) {
         // The engine reports no size for a single removal.
         var disk = new File(prune.read("/info").text("DockerRootDir"));
         long free = disk.getFreeSpace();
-        List<Json> removed = removal.run(prune);
+        List<Object> removed = removal.run(prune);
         long reclaimed = removed.isEmpty() ? 0 : Math.max(0, disk.getFreeSpace() - free);
         exchange.send(
                 200,
                 "application/json",
-                new Json.Obj(
-                                Map.of(
-                                        member,
-                                        new Json.Arr(removed),
-                                        "SpaceReclaimed",
-                                        new Json.Num(Long.toString(reclaimed))))
-                        .bytes());
+                JsonBodies.document(JsonObject.empty().put(removed, member).put(reclaimed, "SpaceReclaimed")));
     }
 
-    private List<Json> containers(EnginePrune prune) throws IOException {
-        var removed = new ArrayList<Json>();
-        for (Fields each : prune.list("/containers/json?all=1")) {
+    private List<Object> containers(EnginePrune prune) throws IOException {
+        var removed = new ArrayList<Object>();
+        for (JsonObject each : prune.list("/containers/json?all=1")) {
             if (each.text("State").matches("created|exited|dead")
                     && prune.matches(each, Instant.ofEpochSecond(each.number("Created")))
                     && each.texts("Names").stream()
                             .noneMatch(name ->
                                     needs.container(name.substring(1), each.textMap("Labels")))
                     && prune.remove("/containers/", each.text("Id")).isPresent()) {
-                removed.add(new Json.Text(each.text("Id")));
+                removed.add(each.text("Id"));
             }
         }
         return removed;
     }
 
-    private List<Json> volumes(EnginePrune prune, Exchange exchange)
+    private List<Object> volumes(EnginePrune prune, Exchange exchange)
             throws IOException, InterruptedException {
         boolean all = prune.flag("all", exchange.version().before(ANONYMOUS_ONLY));
         new EngineForClient(engine, exchange).requireSupportedQuery();
-        List<Fields> unused = prune.read("/volumes" + EnginePrune.UNUSED).objects("Volumes");
+        List<JsonObject> unused = prune.read("/volumes" + EnginePrune.UNUSED).objects("Volumes");
         Set<String> needed = needs.volumes();
-        var removed = new ArrayList<Json>();
-        for (Fields each : unused) {
+        var removed = new ArrayList<Object>();
+        for (JsonObject each : unused) {
             String name = each.text("Name");
             if ((all || each.textMap("Labels").containsKey("com.docker.volume.anonymous"))
                     && each.text("Driver").equals("local")
@@ -130,18 +124,18 @@ public record PruneApi(Engine engine, Needs needs, InstantSource clock) {
                     && !needed.contains(name)
                     && prune.matches(each, Instant.MIN)
                     && prune.remove("/volumes/", name).isPresent()) {
-                removed.add(new Json.Text(name));
+                removed.add(name);
             }
         }
         return removed;
     }
 
-    private List<Json> images(EnginePrune prune) throws IOException, InterruptedException {
+    private List<Object> images(EnginePrune prune) throws IOException, InterruptedException {
         boolean danglingOnly = prune.flag("dangling", true);
-        List<Fields> images = prune.list("/images/json");
+        List<JsonObject> images = prune.list("/images/json");
         Set<String> needed = needs.images();
-        var removed = new ArrayList<Json>();
-        for (Fields each : images) {
+        var removed = new ArrayList<Object>();
+        for (JsonObject each : images) {
             if (needed.contains(each.text("Id"))
                     || (danglingOnly && names(each, "RepoTags").findAny().isPresent())
                     || !prune.matches(each, Instant.ofEpochSecond(each.number("Created")))) {
@@ -153,7 +147,7 @@ public record PruneApi(Engine engine, Needs needs, InstantSource clock) {
                                     Stream.of(each.text("Id")))
                             .toList()) {
                 Optional<Engine.Answer> answer = prune.remove("/images/", name);
-                if (answer.isPresent() && answer.get().json() instanceof Json.Arr(var steps)) {
+                if (answer.isPresent() && answer.get().value() instanceof List<?> steps) {
                     removed.addAll(steps);
                 }
             }
@@ -161,7 +155,7 @@ public record PruneApi(Engine engine, Needs needs, InstantSource clock) {
         return removed;
     }
 
-    private static Stream<String> names(Fields image, String... members) {
+    private static Stream<String> names(JsonObject image, String... members) {
         return Stream.of(members)
                 .flatMap(member -> image.texts(member).stream())
                 .filter(name -> !name.startsWith("<none>"));

@@ -1,9 +1,9 @@
 package belt.http.swarm.node;
 
+import belt.core.json.JsonObject;
 import belt.http.json.JsonBodies;
 import belt.http.server.Exchange;
 import belt.spec.ApiError;
-import belt.spec.json.Fields;
 import java.io.IOException;
 import java.util.Locale;
 
@@ -14,7 +14,7 @@ public final class Requests {
     private Requests() {}
 
     /// The JSON object in the body.
-    public static Fields body(Exchange exchange) throws IOException, InterruptedException {
+    public static JsonObject body(Exchange exchange) throws IOException, InterruptedException {
         String type = exchange.header("Content-Type");
         if (type == null || !type.strip().toLowerCase(Locale.ROOT).startsWith("application/json")) {
             throw ApiError.badRequest(

@@ -1,6 +1,7 @@
 package belt.http.swarm.service;
 
 import belt.core.ClaimLabel;
+import belt.core.json.JsonObject;
 import belt.http.dto.VolumeJson;
 import belt.http.server.Exchange;
 import belt.http.server.Permission;
@@ -17,7 +18,6 @@ import belt.model.Service;
 import belt.model.StoredResource;
 import belt.model.VolumeClaim;
 import belt.spec.ApiError;
-import belt.spec.json.Fields;
 import java.io.IOException;
 import java.util.List;
 import java.util.Set;
@@ -147,7 +147,7 @@ public final class ClaimsApi {
     }
 
     private static ClaimChange change(
-            LocalNode.Standing.Leading leading, String volume, long version, Fields body) {
+            LocalNode.Standing.Leading leading, String volume, long version, JsonObject body) {
         if (volume.contains("{") || !ClaimLabel.isClaimable(volume)) {
             throw ApiError.badRequest("'" + volume + "' is not a valid volume name");
         }

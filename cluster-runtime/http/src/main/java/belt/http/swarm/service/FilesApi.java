@@ -1,6 +1,7 @@
 package belt.http.swarm.service;
 
 import belt.core.Bytes;
+import belt.core.json.JsonObject;
 import belt.http.dto.StoredFileJson;
 import belt.http.server.Exchange;
 import belt.http.server.Permission;
@@ -19,7 +20,6 @@ import belt.spec.ApiError;
 import belt.spec.Rpc;
 import belt.spec.check.FileCheck;
 import belt.spec.json.EchoMarkers;
-import belt.spec.json.Fields;
 import belt.spec.json.FileSpecJson;
 import belt.store.SystemState;
 import java.io.IOException;
@@ -119,7 +119,7 @@ public final class FilesApi {
     private void update(Exchange exchange, List<String> parts, LocalNode.Standing.Leading cluster)
             throws IOException, InterruptedException {
         long version = Requests.version(exchange, kind.toString());
-        Fields body = Requests.body(exchange);
+        JsonObject body = Requests.body(exchange);
         FileSpec wanted = FileSpecJson.read(kind, body);
         StoredFile file = find(exchange, cluster, parts);
         if (SecretForm.find(file).isPresent()

@@ -1,6 +1,7 @@
 package belt.http.swarm.service;
 
 import belt.core.StackLabel;
+import belt.core.json.JsonObject;
 import belt.http.server.ApiVersion;
 import belt.http.server.Exchange;
 import belt.http.swarm.node.Requests;
@@ -16,7 +17,6 @@ import belt.model.scale.Autoscale;
 import belt.model.schedule.Schedule;
 import belt.model.setting.Claims;
 import belt.spec.json.EchoMarkers;
-import belt.spec.json.Fields;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -48,9 +48,9 @@ record PreservedSettings(ServiceSpec spec, List<String> warnings) {
 
     /// @param body the request from which `sent` was read
     static PreservedSettings of(
-            Exchange exchange, Fields body, ServiceSpec stored, ServiceSpec sent) {
-        Fields task = body.object("TaskTemplate");
-        Fields container = task.object("ContainerSpec");
+            Exchange exchange, JsonObject body, ServiceSpec stored, ServiceSpec sent) {
+        JsonObject task = body.object("TaskTemplate");
+        JsonObject container = task.object("ContainerSpec");
         ServiceSpec spec =
                 body.flag(EchoMarkers.MEMBER) || container.flag(EchoMarkers.MEMBER)
                         ? sent
@@ -106,7 +106,7 @@ record PreservedSettings(ServiceSpec spec, List<String> warnings) {
                 stored.byDefault());
     }
 
-    private static ServiceSettings settings(Fields body, ServiceSpec stored, ServiceSpec sent) {
+    private static ServiceSettings settings(JsonObject body, ServiceSpec stored, ServiceSpec sent) {
         var kept = new HashMap<>(stored.labels());
         for (Compound compound : COMPOUNDS) {
             if (sent.labels().keySet().stream().anyMatch(compound.defining().asMatchPredicate())) {
@@ -133,7 +133,7 @@ record PreservedSettings(ServiceSpec spec, List<String> warnings) {
 
     /// Keeps the members that Docker's API lacks, unless the request names them.
     private static ContainerSpec container(
-            ApiVersion version, Fields body, ContainerSpec stored, ContainerSpec sent) {
+            ApiVersion version, JsonObject body, ContainerSpec stored, ContainerSpec sent) {
         ContainerSpec spec =
                 ContainerFeatures.CURRENT.restore(
                         stored,

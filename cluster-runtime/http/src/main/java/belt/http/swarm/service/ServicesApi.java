@@ -1,6 +1,7 @@
 package belt.http.swarm.service;
 
 import belt.core.Secret;
+import belt.core.json.JsonObject;
 import belt.http.dto.OlderClient;
 import belt.http.dto.ServiceJson;
 import belt.http.server.Exchange;
@@ -24,7 +25,6 @@ import belt.model.scale.Autoscale;
 import belt.spec.ApiError;
 import belt.spec.ServiceDefaults;
 import belt.spec.check.ServiceCheck;
-import belt.spec.json.Fields;
 import belt.spec.json.JsonWriter;
 import belt.spec.json.ServiceSpecJson;
 import belt.store.View;
@@ -168,7 +168,7 @@ public final class ServicesApi {
         }
     }
 
-    private static ServiceSpec read(Exchange exchange, Fields body) {
+    private static ServiceSpec read(Exchange exchange, JsonObject body) {
         return OlderClient.drop(ServiceSpecJson.read(body), exchange.version());
     }
 
@@ -189,7 +189,7 @@ public final class ServicesApi {
             throws IOException, InterruptedException {
         long version = Requests.version(exchange, "service");
         boolean back = wantsRollback(exchange.query().text("rollback"));
-        Fields body = Requests.body(exchange);
+        JsonObject body = Requests.body(exchange);
         ServiceSpec sent = read(exchange, body);
         var warnings = new ArrayList<String>();
         Service service = cluster.store().read(view -> Lookup.service(view, parts.getFirst()));

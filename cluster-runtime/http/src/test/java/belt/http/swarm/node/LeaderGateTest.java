@@ -3,8 +3,8 @@ package belt.http.swarm.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import belt.core.Secret;
+import belt.core.json.JsonObject;
 import belt.http.DockerApi;
-import belt.http.json.Json;
 import belt.http.relay.Engine;
 import belt.http.relay.LeaderForwarder;
 import belt.http.server.ApiServer;
@@ -17,7 +17,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -62,8 +61,8 @@ class LeaderGateTest {
         }
 
         @Override
-        public Json raft() {
-            return new Json.Obj(Map.of());
+        public JsonObject raft() {
+            return JsonObject.empty();
         }
     }
 
