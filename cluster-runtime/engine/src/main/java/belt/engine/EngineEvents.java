@@ -96,9 +96,7 @@ public final class EngineEvents implements AutoCloseable {
                             actor.text("ID"),
                             event.text("Action"),
                             Integer.parseInt(
-                                    actor.has("Attributes", "exitCode")
-                                            ? actor.plain("Attributes", "exitCode")
-                                            : "0")));
+                                    actor.textOr("0", "Attributes", "exitCode"))));
         }
     }
 

@@ -160,8 +160,7 @@ final class EngineReplies {
         String status = health.text("Status");
         int retries = (int) container.number("Config", "Healthcheck", "Retries");
         boolean failing =
-                !health.has("FailingStreak")
-                        || health.number("FailingStreak")
+                health.numberOr(Long.MAX_VALUE, "FailingStreak")
                                 >= (retries > 0 ? retries : DEFAULT_HEALTH_RETRIES);
         return status.equals("unhealthy") && container.flag("State", "Running") && !failing
                 ? ContainerState.HEALTH_UNKNOWN

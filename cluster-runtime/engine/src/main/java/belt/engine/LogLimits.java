@@ -19,7 +19,7 @@ record LogLimits(Path config) {
         LogDriver own = requested == null ? new LogDriver("", Map.of()) : requested;
         JsonObject settings = read();
         String driver = own.name().isEmpty() ? runningDefault : own.name();
-        if (!driver.equals(settings.has("log-driver") ? settings.text("log-driver") : "json-file")
+        if (!driver.equals(settings.textOr("json-file", "log-driver"))
                 || own.options().containsKey("max-size")) {
             return requested;
         }

@@ -224,7 +224,12 @@ public final class JsonObject {
 
     /// A string; empty if there is none.
     public String text(String... path) {
-        return Objects.requireNonNullElse(find(String.class, JsonRules.Type.TEXT, path), "");
+        return textOr("", path);
+    }
+
+    /// A string; `other` if there is none.
+    public String textOr(String other, String... path) {
+        return Objects.requireNonNullElse(find(String.class, JsonRules.Type.TEXT, path), other);
     }
 
     /// Any value as text, such as an ID that may be a string or a number; empty if there is none.
@@ -241,8 +246,13 @@ public final class JsonObject {
 
     /// A whole number; 0 if there is none.
     public long number(String... path) {
+        return numberOr(0, path);
+    }
+
+    /// A whole number; `other` if there is none.
+    public long numberOr(long other, String... path) {
         Long number = numberIfAny(path);
-        return number == null ? 0 : number;
+        return number == null ? other : number;
     }
 
     /// A whole number; null if there is none.

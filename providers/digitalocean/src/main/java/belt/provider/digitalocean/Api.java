@@ -4,19 +4,18 @@ import belt.core.BeltException;
 import belt.core.Fanout;
 import belt.core.Outcome;
 import belt.core.Secret;
+import belt.core.json.JsonObject;
+import belt.core.json.JsonReader;
 import belt.provider.ProviderProblem;
 import belt.provider.Surroundings;
-import com.google.gson.JsonElement;
-import com.google.gson.JsonObject;
-import com.google.gson.JsonParseException;
-import com.google.gson.JsonParser;
-import com.google.gson.JsonPrimitive;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.NoSuchElementException;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.apache.http.client.methods.CloseableHttpResponse;
@@ -127,11 +126,10 @@ final class Api {
         try {
             return new Page<>(
                     list(answer, name, path).stream()
-                            .map(JsonElement::getAsJsonObject)
                             .map(read)
                             .toList(),
                     total(answer),
-                    hasNext(answer));
+                    answer.has("links", "pages", "next"));
         } catch (RuntimeException e) {
             throw readFailure(path, e);
         }
@@ -139,34 +137,32 @@ final class Api {
 
     /// The total number of items; 0 if the response does not say.
     static int total(JsonObject answer) {
-        return answer.get("meta") instanceof JsonObject meta
-                        && meta.get("total") instanceof JsonPrimitive total
-                ? total.getAsInt()
-                : 0;
-    }
-
-    private static boolean hasNext(JsonObject answer) {
-        return answer.get("links") instanceof JsonObject links
-                && links.get("pages") instanceof JsonObject pages
-                && pages.has("next");
+        return (int) answer.number("meta", "total");
     }
 
     /// A list field of a response.
-    static List<JsonElement> list(JsonObject answer, String name, String call) {
-        JsonElement list = answer.get(name);
-        if (list == null || !list.isJsonArray()) {
+    static List<JsonObject> list(JsonObject answer, String name, String call) {
+        if (!(answer.find(name) instanceof List)) {
             throw Failures.unreadable(call, "it has no list " + name);
         }
-        return list.getAsJsonArray().asList();
+        return answer.objects(name);
     }
 
     /// An object field of a response.
     static JsonObject object(JsonObject answer, String name, String call) {
-        JsonElement object = answer.get(name);
-        if (object == null || !object.isJsonObject()) {
+        if (!(answer.find(name) instanceof Map)) {
             throw Failures.unreadable(call, "it has no " + name);
         }
-        return object.getAsJsonObject();
+        return answer.object(name);
+    }
+
+    /// Fails unless an object of a response has all these members. For readers that {@link #read} or {@link #all} calls.
+    static void require(JsonObject from, String... names) {
+        for (String name : names) {
+            if (!from.has(name)) {
+                throw new NoSuchElementException(from.placeOf(name));
+            }
+        }
     }
 
     /// Parses a response; a mismatch is an error with the call's name.
@@ -214,30 +210,28 @@ final class Api {
         if (status >= 300) {
             throw Failures.ofStatus(call, status, message(text));
         }
-        return text.isBlank() ? new JsonObject() : parse(call, text);
+        return text.isBlank() ? JsonObject.empty() : parse(call, text);
     }
 
     private static JsonObject parse(String call, String text) {
         try {
-            if (JsonParser.parseString(text) instanceof JsonObject object) {
-                return object;
-            }
-        } catch (JsonParseException e) {
+            return JsonObject.of(
+                    JsonReader.exact(text.getBytes(StandardCharsets.UTF_8)).object(),
+                    (place, _, _) -> {
+                        throw Failures.unreadable(call, place + " has an unexpected type");
+                    },
+                    "");
+        } catch (JsonReader.Malformed e) {
             throw Failures.unreadable(call, String.valueOf(e.getMessage()));
         }
-        throw Failures.unreadable(call, "it is not a JSON object");
     }
 
     /// The vendor's message in an error response; empty for a proxy's page.
     private static String message(String text) {
         try {
-            if (JsonParser.parseString(text) instanceof JsonObject object
-                    && object.get("message") instanceof JsonPrimitive message) {
-                return message.getAsString();
-            }
-        } catch (JsonParseException _) {
-            // HTML
+            return JsonObject.parse(text).text("message");
+        } catch (IOException _) {
+            return ""; // HTML
         }
-        return "";
     }
 }

@@ -2,16 +2,16 @@ package belt.provider.digitalocean;
 
 import belt.core.BeltException;
 import belt.core.Nearest;
+import belt.core.json.JsonObject;
 import belt.provider.ImageOffer;
 import belt.provider.MachineSize;
 import belt.provider.Price;
 import belt.provider.ProviderProblem;
 import belt.provider.RegionOffer;
 import belt.provider.SizeOffer;
-import com.google.gson.JsonElement;
-import com.google.gson.JsonObject;
 import com.myjeeva.digitalocean.pojo.Image;
 import com.myjeeva.digitalocean.pojo.Region;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -67,22 +67,21 @@ final class Catalogue {
     }
 
     private static Size size(JsonObject from) {
+ Api.require(from, "slug", "memory", "vcpus", "disk", "price_hourly", "price_monthly", "regions", "available");
         var size =
                 new MachineSize(
-                        from.get("slug").getAsString(),
-                        from.get("memory").getAsLong() << 20,
-                        from.get("vcpus").getAsInt());
+                        from.text("slug"),
+                        from.number("memory") << 20,
+                        (int) from.number("vcpus"));
         var price =
                 new Price(
-                        from.get("price_hourly").getAsBigDecimal(),
-                        from.get("price_monthly").getAsBigDecimal());
+                        new BigDecimal(from.plain("price_hourly")),
+                        new BigDecimal(from.plain("price_monthly")));
         List<String> where =
-                from.getAsJsonArray("regions").asList().stream()
-                        .map(JsonElement::getAsString)
-                        .toList();
+                from.texts("regions");
         return new Size(
-                new SizeOffer(size, from.get("disk").getAsLong() * 1_000_000_000L, price, where),
-                from.get("available").getAsBoolean());
+                new SizeOffer(size, from.number("disk") * 1_000_000_000L, price, where),
+                from.flag("available"));
     }
 
     List<SizeOffer> sizeOffers() throws InterruptedException {

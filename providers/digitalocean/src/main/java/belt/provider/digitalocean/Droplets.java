@@ -1,6 +1,7 @@
 package belt.provider.digitalocean;
 
 import belt.core.BeltException;
+import belt.core.json.JsonObject;
 import belt.provider.Answers;
 import belt.provider.Batch;
 import belt.provider.Machine;
@@ -9,10 +10,6 @@ import belt.provider.MachineSpec;
 import belt.provider.MachineState;
 import belt.provider.ProviderContext;
 import belt.provider.ProviderProblem;
-import com.google.gson.JsonArray;
-import com.google.gson.JsonElement;
-import com.google.gson.JsonObject;
-import com.google.gson.JsonPrimitive;
 import java.math.BigDecimal;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -75,8 +72,7 @@ final class Droplets {
     }
 
     private static boolean carries(JsonObject droplet, String tag) {
-        return droplet.getAsJsonArray("tags").asList().stream()
-                .anyMatch(each -> each.getAsString().equalsIgnoreCase(tag));
+        return droplet.texts("tags").stream().anyMatch(tag::equalsIgnoreCase);
     }
 
     /// One droplet; empty if it does not exist.
@@ -116,29 +112,29 @@ final class Droplets {
             return;
         }
         if (on) {
-            var name = new JsonObject();
-            name.addProperty("name", tag);
+            var name = JsonObject.empty();
+            name.put(tag, "name");
             api.patiently(() -> api.call("POST", "/v2/tags", name));
         }
-        var resources = new JsonArray();
-        for (String id : ids) {
-            var resource = new JsonObject();
-            resource.addProperty("resource_id", id);
-            resource.addProperty("resource_type", "droplet");
+        var resources = new ArrayList<JsonObject>();
+ for (String id : ids) {
+            var resource = JsonObject.empty();
+            resource.put(id, "resource_id");
+            resource.put("droplet", "resource_type");
             resources.add(resource);
         }
-        var body = new JsonObject();
-        body.add("resources", resources);
+        var body = JsonObject.empty();
+        body.put(resources, "resources");
         String path = "/v2/tags/" + tag + "/resources";
         api.patiently(() -> api.call(on ? "POST" : "DELETE", path, body));
     }
 
     void act(String id, String type, @Nullable String size) throws InterruptedException {
-        var body = new JsonObject();
-        body.addProperty("type", type);
+        var body = JsonObject.empty();
+        body.put(type, "type");
         if (size != null) {
-            body.addProperty("size", size);
-            body.addProperty("disk", false); // a disk that grew cannot shrink again
+            body.put(size, "size");
+            body.put(false, "disk"); // a disk that grew cannot shrink again
         }
         api.call("POST", PATH + "/" + id + "/actions", body);
     }
@@ -191,7 +187,7 @@ final class Droplets {
 
     private static List<Machine> made(JsonObject answer, Function<JsonObject, Droplet> read) {
         return Api.list(answer, "droplets", "POST " + PATH).stream()
-                .map(each -> read.apply(each.getAsJsonObject()).machine())
+                .map(each -> read.apply(each).machine())
                 .toList();
     }
 
@@ -230,7 +226,7 @@ final class Droplets {
                             e)
                     : e;
         }
-        int limit = Api.object(answer, "account", "the account").get("droplet_limit").getAsInt();
+        int limit = (int) Api.object(answer, "account", "the account").numberOr(Integer.MAX_VALUE, "droplet_limit");
         int there = count();
         if (there + batch.names().size() <= limit) {
             return e;
@@ -263,44 +259,32 @@ final class Droplets {
 
     private JsonObject body(Batch batch) {
         MachineSpec spec = batch.spec();
-        var body = new JsonObject();
-        body.add("names", texts(batch.names()));
-        body.addProperty("region", spec.region());
-        body.addProperty("size", spec.size());
+        var body = JsonObject.empty();
+        body.put(batch.names(), "names");
+        body.put(spec.region(), "region");
+        body.put(spec.size(), "size");
         if (spec.image().matches("[0-9]+")) {
-            body.addProperty("image", Long.parseLong(spec.image()));
+            body.put(Long.parseLong(spec.image()), "image");
         } else {
-            body.addProperty("image", spec.image());
+            body.put(spec.image(), "image");
         }
         String key = spec.resolved().get("key");
         if (key != null) {
-            var keys = new JsonArray(); // an id or a fingerprint
-            keys.add(
-                    key.matches("[0-9]+")
-                            ? new JsonPrimitive(Long.parseLong(key))
-                            : new JsonPrimitive(key));
-            body.add("ssh_keys", keys);
+            // an id or a fingerprint
+ body.add(key.matches("[0-9]+") ? Long.valueOf(key) : key, "ssh_keys");
         }
         if (!spec.userData().isEmpty()) {
-            body.addProperty("user_data", spec.userData());
+            body.put(spec.userData(), "user_data");
         }
         String network = spec.resolved().get("vpc");
         if (network != null) {
-            body.addProperty("vpc_uuid", network);
+            body.put(network, "vpc_uuid");
         }
-        body.addProperty("ipv6", settings.ipv6());
-        body.addProperty("backups", settings.backups());
-        body.addProperty("monitoring", settings.monitoring());
-        body.add(
-                "tags",
-                texts(Tags.of(context.cluster(), batch.id(), spec.labels(), settings.tags())));
+        body.put(settings.ipv6(), "ipv6");
+        body.put(settings.backups(), "backups");
+        body.put(settings.monitoring(), "monitoring");
+        body.put(Tags.of(context.cluster(), batch.id(), spec.labels(), settings.tags()), "tags");
         return body;
-    }
-
-    static JsonArray texts(List<String> texts) {
-        var array = new JsonArray();
-        texts.forEach(array::add);
-        return array;
     }
 
     private Function<JsonObject, Droplet> reader() throws InterruptedException {
@@ -309,60 +293,48 @@ final class Droplets {
     }
 
     private Droplet read(JsonObject from, List<Vpcs.Vpc> known) {
+ Api.require(from, "id", "name", "status", "locked", "tags", "size", "size_slug", "memory", "vcpus", "region", "networks", "created_at");
         List<String> tags =
-                from.getAsJsonArray("tags").asList().stream()
-                        .map(JsonElement::getAsString)
-                        .toList();
-        JsonObject size = from.getAsJsonObject("size");
-        BigDecimal price =
-                size.has("price_hourly") ? size.get("price_hourly").getAsBigDecimal() : null;
+                from.texts("tags");
+        BigDecimal price = from.decimalIfAny("size", "price_hourly");
         if (price != null
-                && from.get("features") instanceof JsonArray features
-                && features.contains(new JsonPrimitive("backups"))) {
+                && from.texts("features").contains("backups")) {
             price = price.multiply(WITH_BACKUPS);
         }
-        List<String> addresses = addresses(from.getAsJsonObject("networks"));
-        boolean busy = from.get("locked").getAsBoolean();
-        String status = from.get("status").getAsString();
+        List<String> addresses = addresses(from.object("networks"));
+        boolean busy = from.flag("locked");
+        String status = from.text("status");
         Machine machine =
                 Machine.named(
-                                from.get("name").getAsString(),
-                                Long.toString(from.get("id").getAsLong()),
+                                from.text("name"),
+                                Long.toString(from.number("id")),
                                 "digitalocean",
                                 Tags.clusterIn(tags).orElse(""))
-                        .region(from.getAsJsonObject("region").get("slug").getAsString())
-                        .size(from.get("size_slug").getAsString())
+                        .region(from.object("region").text("slug"))
+                        .size(from.text("size_slug"))
                         .resources(
-                                from.get("memory").getAsLong() << 20, from.get("vcpus").getAsInt())
-                        .image(image(from.get("image")))
+                                from.number("memory") << 20, (int) from.number("vcpus"))
+                        .image(image(from))
                         .addresses(addresses)
                         .network(network(from, known))
                         .ssh(settings.sshUser(), settings.sshPort(), settings.keyPath())
                         .state(state(status, busy, addresses), reason(status))
                         .labels(Tags.labelsIn(tags))
-                        .createdAt(Instant.parse(from.get("created_at").getAsString()))
+                        .createdAt(Instant.parse(from.text("created_at")))
                         .batch(Tags.batchIn(tags))
                         .pricePerHour(price)
                         .build();
         return new Droplet(machine, busy);
     }
 
-    private static String image(@Nullable JsonElement image) {
-        if (!(image instanceof JsonObject object)) {
-            return "";
-        }
-        for (String field : List.of("slug", "name", "id")) {
-            if (object.get(field) instanceof JsonPrimitive value) {
-                return value.getAsString();
-            }
-        }
-        return "";
+    private static String image(JsonObject droplet) {
+        return Stream.of("slug", "name", "id").filter(field -> droplet.has("image", field)).findFirst().map(field -> droplet.plain("image", field)).orElse("");
     }
 
     private static MachineNetwork network(JsonObject droplet, List<Vpcs.Vpc> known) {
-        String region = droplet.getAsJsonObject("region").get("slug").getAsString();
-        String vpc = droplet.get("vpc_uuid") instanceof JsonPrimitive id ? id.getAsString() : "";
-        JsonObject networks = droplet.getAsJsonObject("networks");
+        String region = droplet.object("region").text("slug");
+        String vpc = droplet.text("vpc_uuid");
+        JsonObject networks = droplet.object("networks");
         return new MachineNetwork(
                 Vpcs.siteName(known, region, vpc),
                 addresses(networks, "private", "v4").findFirst().orElse(""),
@@ -370,12 +342,9 @@ final class Droplets {
     }
 
     private static Stream<String> addresses(JsonObject networks, String type, String family) {
-        return networks.get(family) instanceof JsonArray list
-                ? list.asList().stream()
-                        .map(JsonElement::getAsJsonObject)
-                        .filter(each -> each.get("type").getAsString().equals(type))
-                        .map(each -> each.get("ip_address").getAsString())
-                : Stream.empty();
+        return networks.objects(family).stream()
+                        .filter(each -> each.text("type").equals(type))
+                        .map(each -> each.text("ip_address"));
     }
 
     /// Public before private, IPv4 before IPv6.

@@ -1,13 +1,12 @@
 package belt.provider.digitalocean;
 
 import belt.core.BeltException;
+import belt.core.json.JsonObject;
 import belt.provider.FirewallPlan;
 import belt.provider.FirewallPlan.Change;
 import belt.provider.FirewallPlan.Kind;
 import belt.provider.FirewallRule;
 import belt.provider.FirewallRule.Members;
-import com.google.gson.JsonArray;
-import com.google.gson.JsonObject;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
@@ -53,13 +52,14 @@ final class Firewall {
                 PATH,
                 "firewalls",
                 each -> {
-                    String called = each.get("name").getAsString();
+                    Api.require(each, "id", "name");
+ String called = each.text("name");
                     for (Members members : Members.values()) {
                         if (name(members).equals(called)) {
                             found.putIfAbsent(
                                     members,
                                     new Existing(
-                                            each.get("id").getAsString(),
+                                            each.text("id"),
                                             rules.read(each, members),
                                             each));
                         }
@@ -117,15 +117,15 @@ final class Firewall {
     }
 
     private JsonObject body(FirewallPlan plan, Members members) {
-        var body = new JsonObject();
-        body.addProperty("name", name(members));
-        body.add("tags", Droplets.texts(List.of(tag(cluster, members))));
-        body.add("inbound_rules", inbound(plan, members));
-        body.add("outbound_rules", FirewallRules.outbound());
+        var body = JsonObject.empty();
+        body.put(name(members), "name");
+        body.put(List.of(tag(cluster, members)), "tags");
+        body.put(inbound(plan, members), "inbound_rules");
+        body.put(FirewallRules.outbound(), "outbound_rules");
         return body;
     }
 
-    private JsonArray inbound(FirewallPlan plan, Members members) {
+    private List<JsonObject> inbound(FirewallPlan plan, Members members) {
         var wanted = new LinkedHashMap<String, FirewallRule>();
         plan.changes().stream()
                 .filter(change -> change.kind() != Kind.REMOVE && change.rule().to() == members)

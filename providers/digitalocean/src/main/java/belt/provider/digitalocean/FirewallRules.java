@@ -1,13 +1,10 @@
 package belt.provider.digitalocean;
 
+import belt.core.json.JsonObject;
 import belt.provider.FirewallRule;
 import belt.provider.FirewallRule.Members;
 import belt.provider.FirewallRule.Protocol;
 import belt.provider.FirewallRule.Source;
-import com.google.gson.JsonArray;
-import com.google.gson.JsonElement;
-import com.google.gson.JsonObject;
-import com.google.gson.JsonPrimitive;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -25,40 +22,21 @@ record FirewallRules(String cluster) {
     }
 
     /// All inbound rules, one per protocol and port with all its sources: a firewall may have few rules.
-    JsonArray inbound(Collection<FirewallRule> wanted) {
+    List<JsonObject> inbound(Collection<FirewallRule> wanted) {
         var byPort = new LinkedHashMap<String, JsonObject>();
         for (FirewallRule rule : wanted) {
             String protocol = rule.protocol().name().toLowerCase(Locale.ROOT);
             JsonObject json =
                     byPort.computeIfAbsent(
                             protocol + " " + ports(rule),
-                            _ -> {
-                                var fresh = new JsonObject();
-                                fresh.addProperty("protocol", protocol);
-                                fresh.addProperty("ports", ports(rule));
-                                fresh.add("sources", new JsonObject());
-                                return fresh;
-                            });
-            JsonObject sources = json.getAsJsonObject("sources");
+                            _ -> JsonObject.empty().put(protocol, "protocol").put(ports(rule), "ports"));
+            
             switch (rule.from()) {
-                case Source.Cluster(var members) -> add(sources, "tags", tag(members));
-                case Source.Range(String cidr) -> add(sources, "addresses", cidr);
+                case Source.Cluster(var members) -> json.add(tag(members), "sources", "tags");
+                case Source.Range(String cidr) -> json.add(cidr, "sources", "addresses");
             }
         }
-        var rules = new JsonArray();
-        byPort.values().forEach(rules::add);
-        return rules;
-    }
-
-    private static void add(JsonObject sources, String kind, String source) {
-        add(sources, kind, new JsonPrimitive(source));
-    }
-
-    private static void add(JsonObject sources, String kind, JsonElement source) {
-        if (!sources.has(kind)) {
-            sources.add(kind, new JsonArray());
-        }
-        sources.getAsJsonArray(kind).add(source);
+        return List.copyOf(byPort.values());
     }
 
     private static String ports(FirewallRule rule) {
@@ -74,15 +52,15 @@ record FirewallRules(String cluster) {
     }
 
     /// All outbound traffic is allowed.
-    static JsonArray outbound() {
-        var rules = new JsonArray();
+    static List<JsonObject> outbound() {
+        var rules = new ArrayList<JsonObject>();
         for (String protocol : List.of("tcp", "udp", "icmp")) {
-            var everywhere = new JsonObject();
-            everywhere.add("addresses", Droplets.texts(List.of("0.0.0.0/0", "::/0")));
-            var rule = new JsonObject();
-            rule.addProperty("protocol", protocol);
-            rule.addProperty("ports", protocol.equals("icmp") ? "0" : "all");
-            rule.add("destinations", everywhere);
+            var everywhere = JsonObject.empty();
+            everywhere.put(List.of("0.0.0.0/0", "::/0"), "addresses");
+            var rule = JsonObject.empty();
+            rule.put(protocol, "protocol");
+            rule.put(protocol.equals("icmp") ? "0" : "all", "ports");
+            rule.put(everywhere, "destinations");
             rules.add(rule);
         }
         return rules;
@@ -93,17 +71,16 @@ record FirewallRules(String cluster) {
     /// @param to the members that it applies to
     List<FirewallRule> read(JsonObject firewall, Members to) {
         var rules = new ArrayList<FirewallRule>();
-        for (JsonElement each : Api.list(firewall, "inbound_rules", "a firewall")) {
-            JsonObject rule = each.getAsJsonObject();
+        for (JsonObject rule : Api.list(firewall, "inbound_rules", "a firewall")) {
             Protocol protocol =
-                    Protocol.valueOf(rule.get("protocol").getAsString().toUpperCase(Locale.ROOT));
-            String ports = rule.has("ports") ? rule.get("ports").getAsString() : "0";
+                    Protocol.valueOf(rule.text("protocol").toUpperCase(Locale.ROOT));
+            String ports = rule.has("ports") ? rule.plain("ports") : "0";
             boolean icmp = protocol == Protocol.ICMP;
             boolean all = ports.equals("all") || ports.equals("0");
             String[] two = ports.split("-", 2);
             int first = icmp ? 0 : all ? 1 : Integer.parseInt(two[0]);
             int last = icmp ? 0 : all ? LAST : Integer.parseInt(two[two.length - 1]);
-            for (Source source : sources(rule.getAsJsonObject("sources"))) {
+            for (Source source : sources(rule.object("sources"))) {
                 rules.add(new FirewallRule(protocol, first, last, to, source, ""));
             }
         }
@@ -112,14 +89,9 @@ record FirewallRules(String cluster) {
 
     private List<Source> sources(JsonObject from) {
         var sources = new ArrayList<Source>();
-        from.entrySet()
-                .forEach(entry -> {
-                    if (entry.getValue() instanceof JsonArray list) {
-                        for (JsonElement each : list) {
-                            sources.add(source(entry.getKey(), each.getAsString()));
-                        }
-                    }
-                });
+        for (String kind : from.names()) {
+            from.list(kind).forEach(each -> sources.add(source(kind, String.valueOf(each))));
+        }
         return sources;
     }
 
@@ -136,30 +108,28 @@ record FirewallRules(String cluster) {
     /// to, outbound rules, and the kind of each source that is no address, such as a load balancer.
     static void keepForeign(JsonObject old, JsonObject next) {
         for (String member : List.of("droplet_ids", "outbound_rules")) {
-            if (old.get(member) instanceof JsonArray kept && !kept.isEmpty()) {
-                next.add(member, kept);
+            if (!old.list(member).isEmpty()) {
+                next.put(old.list(member), member);
             }
         }
-        for (JsonElement rule : Api.list(old, "inbound_rules", "a firewall")) {
-            for (var kind : rule.getAsJsonObject().getAsJsonObject("sources").entrySet()) {
-                if (!kind.getKey().equals("addresses")
-                        && kind.getValue() instanceof JsonArray all) {
-                    all.forEach(source -> restore(next, kind.getKey(), source));
+        List<JsonObject> inbound = next.objects("inbound_rules");
+        for (JsonObject rule : Api.list(old, "inbound_rules", "a firewall")) {
+            for (String kind : rule.object("sources").names()) {
+                if (!kind.equals("addresses")) {
+                    rule.list("sources", kind).forEach(source -> inbound.forEach(each -> restore(each, kind, source)));
                 }
             }
         }
+        next.put(inbound, "inbound_rules");
     }
 
     /// {@link #read} has made an address of the source.
-    private static void restore(JsonObject firewall, String kind, JsonElement source) {
-        for (JsonElement rule : firewall.getAsJsonArray("inbound_rules")) {
-            JsonObject sources = rule.getAsJsonObject().getAsJsonObject("sources");
-            if (sources.get("addresses") instanceof JsonArray addresses
-                    && addresses.remove(new JsonPrimitive(source.getAsString()))) {
-                add(sources, kind, source);
-                if (addresses.isEmpty()) {
-                    sources.remove("addresses");
-                }
+    private static void restore(JsonObject rule, String kind, Object source) {
+        var addresses = new ArrayList<>(rule.texts("sources", "addresses"));
+        if (addresses.remove(source.toString())) {
+            rule.put(addresses, "sources", "addresses").add(source, "sources", kind);
+            if (addresses.isEmpty()) {
+                rule.remove("sources", "addresses");
             }
         }
     }

@@ -1,9 +1,8 @@
 package belt.provider.digitalocean;
 
 import belt.core.BeltException;
+import belt.core.json.JsonObject;
 import belt.provider.Site;
-import com.google.gson.JsonObject;
-import com.google.gson.JsonPrimitive;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -86,13 +85,14 @@ final class Vpcs {
     }
 
     private static Vpc read(JsonObject from) {
+ Api.require(from, "id", "name", "region");
         return new Vpc(
-                from.get("id").getAsString(),
-                from.get("name").getAsString(),
-                from.get("region").getAsString(),
-                from.get("ip_range") instanceof JsonPrimitive range
-                        ? List.of(range.getAsString())
+                from.text("id"),
+                from.text("name"),
+                from.text("region"),
+                from.find("ip_range") instanceof String range
+                        ? List.of(range)
                         : List.of(),
-                from.get("default") instanceof JsonPrimitive usual && usual.getAsBoolean());
+                from.flag("default"));
     }
 }

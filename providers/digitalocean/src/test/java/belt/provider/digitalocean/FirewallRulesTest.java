@@ -2,16 +2,16 @@ package belt.provider.digitalocean;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import belt.core.json.JsonObject;
 import belt.provider.FirewallRule.Members;
-import com.google.gson.JsonObject;
-import com.google.gson.JsonParser;
+import java.io.IOException;
 import org.junit.jupiter.api.Test;
 
 class FirewallRulesTest {
     @Test
-    void whatWasSetInTheControlPanelSurvivesAChange() {
+    void whatWasSetInTheControlPanelSurvivesAChange() throws IOException {
         JsonObject old =
-                JsonParser.parseString(
+                JsonObject.parse(
                                 """
                                 {"droplet_ids": [17],
                                  "outbound_rules": [{"protocol": "tcp", "ports": "443", "destinations": {}}],
@@ -19,12 +19,11 @@ class FirewallRulesTest {
                                   {"protocol": "tcp", "ports": "80", "sources": {"load_balancer_uids": ["4de7"]}},
                                   {"protocol": "tcp", "ports": "22", "sources": {"addresses": ["192.0.2.7/32"],
                                    "droplet_ids": [23], "tags": ["belt:cluster:demo", "bastion"]}}]}
-                                """)
-                        .getAsJsonObject();
+                                """);
         var rules = new FirewallRules("demo");
-        var next = new JsonObject();
-        next.add("inbound_rules", rules.inbound(rules.read(old, Members.ALL)));
-        next.add("outbound_rules", FirewallRules.outbound());
+        var next = JsonObject.empty();
+        next.put(rules.inbound(rules.read(old, Members.ALL)), "inbound_rules");
+        next.put(FirewallRules.outbound(), "outbound_rules");
         FirewallRules.keepForeign(old, next);
         assertThat(next).isEqualTo(old);
     }

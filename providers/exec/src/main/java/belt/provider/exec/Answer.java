@@ -1,17 +1,19 @@
 package belt.provider.exec;
 
+import belt.core.json.JsonObject;
+
 /// A provider's response to a request.
 sealed interface Answer {
     /// The request succeeded.
-    record Result(Fields fields) implements Answer {}
+    record Result(JsonObject fields) implements Answer {}
 
     /// The request failed, with the reason: `kind`, `message`, `detail`, `retryAfterSeconds`.
-    record Declined(Fields error) implements Answer {}
+    record Declined(JsonObject error) implements Answer {}
 
     /// Parses a response.
     ///
     /// @throws ProtocolException unless it has exactly one of `result` and `error`
-    static Answer of(Fields line) {
+    static Answer of(JsonObject line) {
         boolean error = line.has("error");
         if (error == line.has("result")) {
             throw new ProtocolException(
@@ -22,7 +24,7 @@ sealed interface Answer {
                             + " an error");
         }
         String at = error ? "error" : "result";
-        Fields value = Fields.of(at, line.members().get(at));
+        JsonObject value = Messages.of(at, line.find(at));
         return error ? new Declined(value) : new Result(value);
     }
 }

@@ -2,6 +2,7 @@ package belt.provider.exec;
 
 import belt.core.BeltException;
 import belt.core.Outcome;
+import belt.core.json.JsonObject;
 import belt.provider.Account;
 import belt.provider.Batch;
 import belt.provider.Capability;
@@ -103,9 +104,9 @@ final class ExecProvider implements MachineProvider {
                         Requests.batch(batch),
                         true,
                         event -> {
-                            if (event.text("event").equals("machine")) {
+                            if (Messages.requireText(event, "event").equals("machine")) {
                                 onState.accept(
-                                        responseValidator.made(batch, event.object("machine")));
+                                        responseValidator.made(batch, Messages.requireObject(event, "machine")));
                             }
                         });
         return session.ask(request, from -> responseValidator.created(batch, from, onState));
@@ -114,7 +115,7 @@ final class ExecProvider implements MachineProvider {
     @Override
     public List<Machine> list(Selection selection) throws InterruptedException {
         var params = new LinkedHashMap<String, Object>();
-        Function<Fields, Machine> read;
+        Function<JsonObject, Machine> read;
         switch (selection) {
             case Selection.OfCluster _ -> {
                 params.put("selection", "cluster");
@@ -147,13 +148,13 @@ final class ExecProvider implements MachineProvider {
     }
 
     private String page(
-            Map<String, Object> params, Function<Fields, Machine> read, List<Machine> machines)
+            Map<String, Object> params, Function<JsonObject, Machine> read, List<Machine> machines)
             throws InterruptedException {
         return session.ask(
                 Request.read("list", new LinkedHashMap<>(params)),
                 from -> {
-                    from.requireObjects("machines").stream().map(read).forEach(machines::add);
-                    return from.text("next", "");
+                    Messages.requireObjects(from, "machines").stream().map(read).forEach(machines::add);
+                    return from.text("next");
                 });
     }
 

@@ -1,6 +1,7 @@
 package belt.provider.exec;
 
 import belt.core.BeltException;
+import belt.core.json.JsonObject;
 import belt.provider.ProviderProblem;
 
 /// Maps a provider's failures to belt's.
@@ -8,10 +9,10 @@ final class Failures {
     private Failures() {}
 
     /// An error response, by its kind.
-    static BeltException of(String provider, Fields error) {
-        String kind = error.text("kind");
+    static BeltException of(String provider, JsonObject error) {
+        String kind = Messages.requireText(error, "kind");
         String message =
-                "provider " + provider + ": " + StderrTail.shortened(error.text("message"));
+                "provider " + provider + ": " + StderrTail.shortened(Messages.requireText(error, "message"));
         BeltException problem =
                 switch (kind) {
                     case "auth" ->
@@ -35,9 +36,9 @@ final class Failures {
                     case "failed" -> new BeltException.OperationFailed(ExecProblem.FAILED, message);
                     default ->
                             throw new ProtocolException(
-                                    "sent an unknown " + error.at() + ".kind: " + kind);
+                                    "sent an unknown " + error.placeOf() + ".kind: " + kind);
                 };
-        String detail = StderrTail.shortened(error.text("detail", ""));
+        String detail = StderrTail.shortened(error.text("detail"));
         return detail.isEmpty() ? problem : problem.withDetail(detail);
     }
 

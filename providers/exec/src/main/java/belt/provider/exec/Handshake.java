@@ -1,5 +1,6 @@
 package belt.provider.exec;
 
+import belt.core.json.JsonObject;
 import belt.provider.Capability;
 import belt.provider.Missing;
 import belt.provider.ProviderOption;
@@ -43,11 +44,11 @@ record Handshake(
     /// Parses a description.
     ///
     /// @throws ProtocolException if it is invalid
-    static Handshake of(Fields from, Limits limits) {
-        if (from.number("protocol", 0) != PROTOCOL) {
+    static Handshake of(JsonObject from, Limits limits) {
+        if (from.number("protocol") != PROTOCOL) {
             throw new ProtocolException(
                     "chose the protocol "
-                            + from.number("protocol", 0)
+                            + from.number("protocol")
                             + ", not one of ["
                             + PROTOCOL
                             + "]");
@@ -66,17 +67,17 @@ record Handshake(
         }
         var required = new HashSet<String>();
         var exported = new HashSet<String>();
-        for (Fields option : from.objects("options")) {
+        for (JsonObject option : from.objects("options")) {
             if (option.flag("required")) {
-                required.add(option.text("key"));
+                required.add(Messages.requireText(option, "key"));
             }
             if (option.flag("export")) {
-                exported.add(option.text("key"));
+                exported.add(Messages.requireText(option, "key"));
             }
         }
-        long seconds = from.number("silenceSeconds", limits.silence().toSeconds());
+        long seconds = from.numberOr(limits.silence().toSeconds(), "silenceSeconds");
         return new Handshake(
-                from.text("version", ""),
+                from.text("version"),
                 known,
                 List.copyOf(unknown),
                 from.objects("options").stream().map(Handshake::option).toList(),
@@ -85,17 +86,17 @@ record Handshake(
                 from.texts("environment"),
                 from.objects("missing").stream().map(Handshake::missing).toList(),
                 from.flag("prepares"),
-                Math.max(1, from.count("concurrent", 1)),
+                Math.max(1, Messages.count(from, "concurrent", 1)),
                 from.has("silenceSeconds")
                         ? Duration.ofSeconds(Math.clamp(seconds, 1, MAX_SECONDS))
                         : limits.silence());
     }
 
-    private static ProviderOption option(Fields from) {
-        String key = from.text("key");
+    private static ProviderOption option(JsonObject from) {
+        String key = Messages.requireText(from, "key");
         if (!key.matches("[a-z0-9][a-z0-9.-]*[*]?")) {
             throw new ProtocolException(
-                    "sent an invalid " + from.at() + ".key (allowed: a-z, 0-9, - and .): " + key);
+                    "sent an invalid " + from.placeOf() + ".key (allowed: a-z, 0-9, - and .): " + key);
         }
         if (from.flag("export") && from.texts("environment").isEmpty()) {
             throw new ProtocolException(
@@ -103,18 +104,18 @@ record Handshake(
         }
         return new ProviderOption(
                 key,
-                from.text("flag", ""),
+                from.text("flag"),
                 from.texts("environment"),
-                from.text("default", ""),
-                from.text("meaning"),
+                from.text("default"),
+                Messages.requireText(from, "meaning"),
                 from.flag("secret"));
     }
 
-    private static Missing missing(Fields from) {
+    private static Missing missing(JsonObject from) {
         return new Missing(
-                from.text("what"),
-                from.text("why", ""),
-                from.text("fix", ""),
-                from.text("debianPackage", ""));
+                Messages.requireText(from, "what"),
+                from.text("why"),
+                from.text("fix"),
+                from.text("debianPackage"));
     }
 }

@@ -1,6 +1,7 @@
 package belt.provider.exec;
 
 import belt.core.Deadline;
+import belt.core.json.JsonObject;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.time.Duration;
@@ -40,7 +41,7 @@ final class PendingRequest {
     }
 
     /// Takes an event, which resets the time-out.
-    void hear(Fields event) {
+    void hear(JsonObject event) {
         request.onEvent().accept(event);
         lock.lock();
         try {

@@ -1,5 +1,6 @@
 package belt.provider.exec;
 
+import belt.core.json.JsonObject;
 import belt.provider.Batch;
 import belt.provider.CreatePlan;
 import belt.provider.CreateRequest;
@@ -17,7 +18,7 @@ final class Plans {
     /// A plan. Ids and tokens of batches are belt's; key, user data and labels are those of the request.
     ///
     /// @throws ProtocolException unless every name is in exactly one batch or exists
-    static CreatePlan plan(CreateRequest request, Fields from) {
+    static CreatePlan plan(CreateRequest request, JsonObject from) {
         var existing = new HashSet<>(from.texts("existing"));
         var left = new HashSet<>(request.names());
         for (String name : existing) {
@@ -27,7 +28,7 @@ final class Plans {
             }
         }
         var batches = new ArrayList<Batch>();
-        for (Fields each : from.requireObjects("batches")) {
+        for (JsonObject each : Messages.requireObjects(from, "batches")) {
             List<String> names = each.texts("names");
             for (String name : names) {
                 if (!left.remove(name)) {
@@ -42,25 +43,25 @@ final class Plans {
         if (!left.isEmpty()) {
             throw new ProtocolException("left " + String.join(", ", left) + " out of its plan");
         }
-        return new CreatePlan(batches, existing, from.count("together", 1), from.texts("notes"));
+        return new CreatePlan(batches, existing, Messages.count(from, "together", 1), from.texts("notes"));
     }
 
-    private static MachineSpec spec(MachineSpec asked, Fields batch) {
+    private static MachineSpec spec(MachineSpec asked, JsonObject batch) {
         if (!batch.has("spec")) {
             return asked;
         }
-        Fields from = batch.object("spec");
-        return asked.withSize(from.text("size", asked.size()))
-                .withRegion(from.text("region", asked.region()))
-                .withImage(from.text("image", asked.image()))
+        JsonObject from = Messages.requireObject(batch, "spec");
+        return asked.withSize(from.textOr(asked.size(), "size"))
+                .withRegion(from.textOr(asked.region(), "region"))
+                .withImage(from.textOr(asked.image(), "image"))
                 .withResolved(from.has("resolved") ? from.textMap("resolved") : asked.resolved());
     }
 
     /// The plan with the ids of resources created for it.
-    static CreatePlan prepared(CreatePlan plan, Fields from) {
+    static CreatePlan prepared(CreatePlan plan, JsonObject from) {
         var resolved = new HashMap<String, Map<String, String>>();
-        for (Fields each : from.requireObjects("batches")) {
-            resolved.put(each.text("id"), each.textMap("resolved"));
+        for (JsonObject each : Messages.requireObjects(from, "batches")) {
+            resolved.put(Messages.requireText(each, "id"), each.textMap("resolved"));
         }
         return plan.map(batch -> {
             var all = new HashMap<>(batch.spec().resolved());

@@ -2,6 +2,7 @@ package belt.provider.exec;
 
 import belt.core.BeltException;
 import belt.core.Outcome;
+import belt.core.json.JsonObject;
 import belt.provider.Batch;
 import belt.provider.Capability;
 import belt.provider.Machine;
@@ -22,14 +23,14 @@ import java.util.function.Consumer;
 /// @param context the cluster's context
 record ResponseValidator(ExecType type, ProviderContext context) {
     /// The outcomes of a create, one per name of the batch.
-    List<Outcome<Machine>> created(Batch batch, Fields from, Consumer<Machine> onState) {
+    List<Outcome<Machine>> created(Batch batch, JsonObject from, Consumer<Machine> onState) {
         Map<String, Outcome<Machine>> byName =
                 byKey(
                         from,
                         "name",
                         new HashSet<>(batch.names()),
                         (name, each) -> {
-                            Machine machine = made(batch, each.object("machine"));
+                            Machine machine = made(batch, Messages.requireObject(each, "machine"));
                             if (!machine.name().equals(name)) {
                                 throw new ProtocolException(
                                         "sent machine " + machine.name() + " as " + name);
@@ -49,7 +50,7 @@ record ResponseValidator(ExecType type, ProviderContext context) {
     }
 
     /// A machine that belongs to a batch.
-    Machine made(Batch batch, Fields from) {
+    Machine made(Batch batch, JsonObject from) {
         Machine machine = ofThisCluster(from);
         if (!batch.names().contains(machine.name())) {
             throw new ProtocolException(
@@ -62,7 +63,7 @@ record ResponseValidator(ExecType type, ProviderContext context) {
     }
 
     /// A machine that belongs to this cluster.
-    Machine ofThisCluster(Fields from) {
+    Machine ofThisCluster(JsonObject from) {
         Machine machine = Results.machine(type.name(), from);
         if (!machine.cluster().equals(context.cluster())) {
             throw new ProtocolException(
@@ -77,7 +78,7 @@ record ResponseValidator(ExecType type, ProviderContext context) {
     }
 
     /// The outcomes of a change, one per machine in their order.
-    List<Outcome<Machine>> changed(Collection<Machine> machines, Fields from) {
+    List<Outcome<Machine>> changed(Collection<Machine> machines, JsonObject from) {
         var byId = new HashMap<String, Machine>();
         machines.forEach(machine -> byId.put(machine.id(), machine));
         Map<String, Outcome<Machine>> outcomes =
@@ -90,12 +91,12 @@ record ResponseValidator(ExecType type, ProviderContext context) {
                 .toList();
     }
 
-    private Machine changed(Map<String, Machine> byId, String id, Fields from) {
+    private Machine changed(Map<String, Machine> byId, String id, JsonObject from) {
         Machine before = Objects.requireNonNull(byId.get(id));
         if (!from.has("machine")) {
             return before;
         }
-        Machine after = ofThisCluster(from.object("machine"));
+        Machine after = ofThisCluster(Messages.requireObject(from, "machine"));
         if (!after.id().equals(id)) {
             throw new ProtocolException("sent machine " + after.id() + " as " + id);
         }
@@ -110,15 +111,15 @@ record ResponseValidator(ExecType type, ProviderContext context) {
     }
 
     private interface Reader {
-        Machine read(String key, Fields outcome);
+        Machine read(String key, JsonObject outcome);
     }
 
     /// The outcomes by name or id; each at most once, and only for requested machines.
     private Map<String, Outcome<Machine>> byKey(
-            Fields from, String key, Collection<String> asked, Reader reader) {
+            JsonObject from, String key, Collection<String> asked, Reader reader) {
         var outcomes = new HashMap<String, Outcome<Machine>>();
-        for (Fields each : from.requireObjects("outcomes")) {
-            String name = each.text(key);
+        for (JsonObject each : Messages.requireObjects(from, "outcomes")) {
+            String name = Messages.requireText(each, key);
             if (!asked.contains(name)) {
                 throw new ProtocolException(
                         "sent an outcome for " + name + ", which was not requested");
@@ -126,7 +127,7 @@ record ResponseValidator(ExecType type, ProviderContext context) {
             Outcome<Machine> outcome =
                     each.has("error")
                             ? new Outcome.Failed<>(
-                                    name, Failures.of(type.name(), each.object("error")))
+                                    name, Failures.of(type.name(), Messages.requireObject(each, "error")))
                             : new Outcome.Done<>(name, reader.read(name, each));
             if (outcomes.put(name, outcome) != null) {
                 throw new ProtocolException("sent two outcomes for " + name);

@@ -1,5 +1,6 @@
 package belt.provider.exec;
 
+import belt.core.json.JsonObject;
 import belt.provider.Account;
 import belt.provider.FirewallPlan;
 import belt.provider.FirewallRule;
@@ -13,6 +14,7 @@ import belt.provider.RegionOffer;
 import belt.provider.Site;
 import belt.provider.SizeOffer;
 import java.math.BigDecimal;
+import java.util.LinkedHashMap;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -21,124 +23,124 @@ final class Results {
     private Results() {}
 
     /// @param provider the provider's name
-    static Machine machine(String provider, Fields from) {
-        var state = from.word("state", MachineState.values());
-        String reason = from.text("stateReason", "");
-        Fields ssh = from.has("ssh") ? from.object("ssh") : new Fields("ssh", java.util.Map.of());
-        String keyFile = ssh.text("keyFile", "");
-        return Machine.named(from.text("name"), from.text("id"), provider, from.text("cluster"))
-                .region(from.text("region", ""))
-                .size(from.text("size", ""))
-                .resources(from.number("memoryBytes", 0), from.count("cpus", 0))
-                .image(from.text("image", ""))
+    static Machine machine(String provider, JsonObject from) {
+        var state = Messages.word(from, "state", MachineState.values());
+        String reason = from.text("stateReason");
+        JsonObject ssh = from.object("ssh");
+        String keyFile = ssh.text("keyFile");
+        return Machine.named(Messages.requireText(from, "name"), Messages.requireText(from, "id"), provider, Messages.requireText(from, "cluster"))
+                .region(from.text("region"))
+                .size(from.text("size"))
+                .resources(from.number("memoryBytes"), Messages.count(from, "cpus", 0))
+                .image(from.text("image"))
                 .addresses(from.texts("addresses"))
                 .network(network(from))
-                .ssh(ssh.text("user", "root"), port(ssh), keyFile.isEmpty() ? null : keyFile)
+                .ssh(ssh.textOr("root", "user"), port(ssh), keyFile.isEmpty() ? null : keyFile)
                 .state(state, reason.isEmpty() ? null : reason)
                 .hostKeys(from.texts("hostKeys"))
                 .labels(from.textMap("labels"))
-                .createdAt(from.instant("createdAt"))
-                .batch(from.text("batch", ""))
-                .pricePerHour(from.decimal("pricePerHour"))
+                .createdAt(Messages.instant(from, "createdAt"))
+                .batch(from.text("batch"))
+                .pricePerHour(from.decimalIfAny("pricePerHour"))
                 .build();
     }
 
-    private static MachineNetwork network(Fields from) {
-        String site = from.text("site", "");
+    private static MachineNetwork network(JsonObject from) {
+        String site = from.text("site");
         if (!site.isEmpty() && !Site.isName(site)) {
             throw new ProtocolException(
                     "sent an invalid "
-                            + from.at()
+                            + from.placeOf()
                             + ".site (allowed: letters, digits, . _ / -): "
                             + site);
         }
         return new MachineNetwork(
-                Site.named(site), from.text("clusterAddress", ""), from.text("publicAddress", ""));
+                Site.named(site), from.text("clusterAddress"), from.text("publicAddress"));
     }
 
-    private static int port(Fields ssh) {
-        int port = ssh.count("port", 22);
+    private static int port(JsonObject ssh) {
+        int port = Messages.count(ssh, "port", 22);
         if (port < 1 || port > 65535) {
-            throw new ProtocolException("sent an invalid " + ssh.at() + ".port: " + port);
+            throw new ProtocolException("sent an invalid " + ssh.placeOf() + ".port: " + port);
         }
         return port;
     }
 
-    static Account account(Fields from) {
+    static Account account(JsonObject from) {
         return new Account(
-                from.text("id", ""),
-                from.count("machineLimit", 0),
-                from.count("machines", -1),
-                from.textMap("facts"));
+                from.text("id"),
+                Messages.count(from, "machineLimit", 0),
+                Messages.count(from, "machines", -1),
+                new LinkedHashMap<>(from.textMap("facts")));
     }
 
-    static MachineSize size(Fields from) {
+    static MachineSize size(JsonObject from) {
         return new MachineSize(
-                from.text("text"), from.number("memoryBytes", 0), from.count("cpus", 1));
+                Messages.requireText(from, "text"), from.number("memoryBytes"), Messages.count(from, "cpus", 1));
     }
 
-    static List<SizeOffer> sizes(Fields from) {
-        return from.requireObjects("sizes").stream()
+    static List<SizeOffer> sizes(JsonObject from) {
+        return Messages.requireObjects(from, "sizes").stream()
                 .map(each ->
                         new SizeOffer(
                                 size(each),
-                                each.number("diskBytes", 0),
+                                each.number("diskBytes"),
                                 price(each),
                                 each.texts("regions")))
                 .toList();
     }
 
-    static List<RegionOffer> regions(Fields from) {
-        return from.requireObjects("regions").stream()
+    static List<RegionOffer> regions(JsonObject from) {
+        return Messages.requireObjects(from, "regions").stream()
                 .map(each ->
                         new RegionOffer(
-                                each.text("id"),
-                                each.text("name", ""),
+                                Messages.requireText(each, "id"),
+                                each.text("name"),
                                 !each.has("available") || each.flag("available")))
                 .toList();
     }
 
-    static List<ImageOffer> images(Fields from) {
-        return from.requireObjects("images").stream()
-                .map(each -> new ImageOffer(each.text("id"), each.text("name", "")))
+    static List<ImageOffer> images(JsonObject from) {
+        return Messages.requireObjects(from, "images").stream()
+                .map(each -> new ImageOffer(Messages.requireText(each, "id"), each.text("name")))
                 .toList();
     }
 
     /// The member `price`; null if there is none.
-    static @Nullable Price price(Fields from) {
+    static @Nullable Price price(JsonObject from) {
         if (!from.has("price")) {
             return null;
         }
-        Fields price = from.object("price");
-        BigDecimal perHour = price.decimal("perHour");
-        BigDecimal perMonth = price.decimal("perMonth");
+        JsonObject price = Messages.requireObject(from, "price");
+        BigDecimal perHour = price.decimalIfAny("perHour");
+        BigDecimal perMonth = price.decimalIfAny("perMonth");
         if (perHour == null) {
-            throw new ProtocolException("sent no " + price.at() + ".perHour");
+            throw new ProtocolException("sent no " + price.placeOf() + ".perHour");
         }
         return perMonth == null ? Price.hourly(perHour) : new Price(perHour, perMonth);
     }
 
-    static FirewallPlan firewall(Fields from) {
+    static FirewallPlan firewall(JsonObject from) {
         return new FirewallPlan(
-                from.requireObjects("changes").stream()
+                Messages.requireObjects(from, "changes").stream()
                         .map(each ->
                                 new FirewallPlan.Change(
-                                        each.word("kind", FirewallPlan.Kind.values()),
-                                        rule(each.object("rule"))))
+                                        Messages.word(each, "kind", FirewallPlan.Kind.values()),
+                                        rule(Messages.requireObject(each, "rule"))))
                         .toList());
     }
 
-    private static FirewallRule rule(Fields from) {
-        Fields source = from.object("from");
+    private static FirewallRule rule(JsonObject from) {
+        JsonObject source = Messages.requireObject(from, "from");
         return new FirewallRule(
-                from.word("protocol", FirewallRule.Protocol.values()),
-                from.count("fromPort", 0),
-                from.count("toPort", 0),
-                from.word("to", FirewallRule.Members.values()),
+                Messages.word(from, "protocol", FirewallRule.Protocol.values()),
+                Messages.count(from, "fromPort", 0),
+                Messages.count(from, "toPort", 0),
+                Messages.word(from, "to", FirewallRule.Members.values()),
                 source.has("cidr")
-                        ? new FirewallRule.Source.Range(source.text("cidr"))
+                        ? new FirewallRule.Source.Range(Messages.requireText(source, "cidr"))
                         : new FirewallRule.Source.Cluster(
-                                source.word("cluster", FirewallRule.Members.values())),
-                from.text("why", ""));
+                                Messages.word(source, "cluster", FirewallRule.Members.values())),
+                from.text("why"));
     }
 }

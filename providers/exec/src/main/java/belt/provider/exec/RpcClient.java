@@ -2,6 +2,7 @@ package belt.provider.exec;
 
 import belt.core.Deadline;
 import belt.core.json.Json;
+import belt.core.json.JsonObject;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
@@ -116,7 +117,7 @@ final class RpcClient implements AutoCloseable {
             var lines = new LineReader(link.out(), limits.lineBytes());
             for (byte[] line = lines.next(); line != null; line = lines.next()) {
                 if (line.length > 0) {
-                    take(Fields.parse("line", line));
+                    take(Messages.parse("line", line));
                 }
             }
             breakOff(howItEnded(), false);
@@ -135,15 +136,15 @@ final class RpcClient implements AutoCloseable {
         }
     }
 
-    private void take(Fields line) {
+    private void take(JsonObject line) {
         if (!line.has("id")) {
-            if (line.text("event", "").equals("log")) {
-                LOG.info("provider {}: {}", provider, line.text("message", ""));
+            if (line.text("event").equals("log")) {
+                LOG.info("provider {}: {}", provider, line.text("message"));
                 return;
             }
             throw new ProtocolException("sent a line without an id that is not a log event");
         }
-        long id = line.number("id", 0);
+        long id = line.number("id");
         if (givenUp.contains(id)) {
             return; // the requesting thread was interrupted
         }

@@ -1,6 +1,7 @@
 package belt.provider.exec;
 
 import belt.core.BeltException;
+import belt.core.json.JsonObject;
 import belt.provider.ProviderContext;
 import belt.provider.ProviderProblem;
 import java.math.BigDecimal;
@@ -36,7 +37,7 @@ final class Session implements AutoCloseable {
     /// Sends a request, and parses the result. Retries later if the provider's cloud asks for it.
     ///
     /// @param read may throw {@link ProtocolException}
-    <T> T ask(Request request, Function<Fields, T> read) throws InterruptedException {
+    <T> T ask(Request request, Function<JsonObject, T> read) throws InterruptedException {
         Duration waited = Duration.ZERO;
         while (true) {
             Answer answer = once(request);
@@ -63,11 +64,11 @@ final class Session implements AutoCloseable {
         }
     }
 
-    private static Duration pause(BeltException problem, Fields error) {
+    private static Duration pause(BeltException problem, JsonObject error) {
         if (problem.code() != ProviderProblem.RATE_LIMITED) {
             return Duration.ZERO;
         }
-        BigDecimal seconds = error.decimal("retryAfterSeconds");
+        BigDecimal seconds = error.decimalIfAny("retryAfterSeconds");
         return seconds == null || seconds.signum() <= 0
                 ? DEFAULT_RETRY
                 : Duration.ofMillis(seconds.movePointRight(3).longValue());

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import belt.core.BeltException;
 import belt.core.Outcome;
 import belt.core.json.Json;
+import belt.core.json.JsonObject;
 import belt.core.json.JsonReader;
 import belt.provider.Batch;
 import belt.provider.CreatePlan;
@@ -82,10 +83,10 @@ class ExecMethodsTest {
                 .open(ProviderContext.of("demo", Path.of("none"), around));
     }
 
-    private Map<String, ?> answer(Fields request) {
-        String method = request.text("method");
+    private Map<String, ?> answer(JsonObject request) {
+        String method = Messages.requireText(request, "method");
         if (!method.equals("hello") && !method.equals("open")) {
-            asked.add(method + " " + text(request.object("params").members()));
+            asked.add(method + " " + text(Messages.requireObject(request, "params").members()));
         }
         String kind = errors.get(method);
         if (kind != null) {

@@ -1,6 +1,7 @@
 package belt.provider.exec;
 
 import belt.core.json.Json;
+import belt.core.json.JsonObject;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -21,7 +22,7 @@ final class ServedLink implements Link {
     interface Handler {
         /// @param write sends an event
         /// @return `result` or `error`
-        Map<String, ?> answer(Fields request, Writer write) throws IOException;
+        Map<String, ?> answer(JsonObject request, Writer write) throws IOException;
     }
 
     /// Sends a line.
@@ -45,9 +46,9 @@ final class ServedLink implements Link {
         try (toWrite) {
             var lines = new LineReader(toRead, 1 << 20);
             for (byte[] line = lines.next(); line != null; line = lines.next()) {
-                Fields request = Fields.parse("request", line);
+                JsonObject request = Messages.parse("request", line);
                 var reply = new LinkedHashMap<String, Object>();
-                reply.put("id", request.number("id", 0));
+                reply.put("id", request.number("id"));
                 reply.putAll(handler.answer(request, this::write));
                 write(reply);
             }

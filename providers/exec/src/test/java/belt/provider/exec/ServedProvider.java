@@ -3,6 +3,7 @@ package belt.provider.exec;
 import belt.core.BeltException;
 import belt.core.Outcome;
 import belt.core.Secret;
+import belt.core.json.JsonObject;
 import belt.provider.Batch;
 import belt.provider.CreatePlan;
 import belt.provider.CreateRequest;
@@ -46,11 +47,11 @@ final class ServedProvider implements ServedLink.Handler {
     }
 
     @Override
-    public Map<String, ?> answer(Fields request, ServedLink.Writer write) {
+    public Map<String, ?> answer(JsonObject request, ServedLink.Writer write) {
         try {
             return Map.of(
                     "result",
-                    result(request.text("method"), request.object("params"), request, write));
+                    result(Messages.requireText(request, "method"), Messages.requireObject(request, "params"), request, write));
         } catch (BeltException e) {
             return Map.of("error", error(e));
         } catch (InterruptedException e) {
@@ -59,7 +60,7 @@ final class ServedProvider implements ServedLink.Handler {
     }
 
     private Map<String, ?> result(
-            String method, Fields params, Fields request, ServedLink.Writer write)
+            String method, JsonObject params, JsonObject request, ServedLink.Writer write)
             throws InterruptedException {
         return switch (method) {
             case "hello" -> {
@@ -79,7 +80,7 @@ final class ServedProvider implements ServedLink.Handler {
                             provider().regions().stream()
                                     .map(each -> Map.of("id", each.id()))
                                     .toList());
-            case "size" -> Requests.size(provider().size(params.text("text")));
+            case "size" -> Requests.size(provider().size(Messages.requireText(params, "text")));
             case "plan" -> plan(params);
             case "create" -> create(params, request, write);
             case "list" -> list(params);
@@ -89,7 +90,7 @@ final class ServedProvider implements ServedLink.Handler {
             case "resize" ->
                     changed(
                             provider()
-                                    .resize(machines(params), Results.size(params.object("size"))));
+                                    .resize(machines(params), Results.size(Messages.requireObject(params, "size"))));
             case "forget-cluster" -> {
                 provider().forgetCluster();
                 yield Map.of();
@@ -130,13 +131,13 @@ final class ServedProvider implements ServedLink.Handler {
                         .toList());
     }
 
-    private Map<String, ?> open(Fields params) {
-        cluster = params.text("cluster");
+    private Map<String, ?> open(JsonObject params) {
+        cluster = Messages.requireText(params, "cluster");
         var secrets = new HashMap<String, Secret>();
         params.textMap("credentials").forEach((key, value) -> secrets.put(key, Secret.of(value)));
         opened =
                 type.open(
-                        ProviderContext.of(cluster, Path.of(params.text("stateDir")), around)
+                        ProviderContext.of(cluster, Path.of(Messages.requireText(params, "stateDir")), around)
                                 .withOptions(params.textMap("options"))
                                 .withCredentials(new Credentials("served", secrets)));
         return Map.of();
@@ -146,13 +147,13 @@ final class ServedProvider implements ServedLink.Handler {
         return Objects.requireNonNull(opened);
     }
 
-    private Map<String, ?> plan(Fields params) throws InterruptedException {
+    private Map<String, ?> plan(JsonObject params) throws InterruptedException {
         CreatePlan plan =
                 provider()
                         .plan(
                                 new CreateRequest(
                                         params.texts("names"),
-                                        spec(params.object("spec")),
+                                        spec(Messages.requireObject(params, "spec")),
                                         params.texts("regions")));
         return Map.of(
                 "batches", plan.batches().stream().map(Requests::batch).toList(),
@@ -160,15 +161,15 @@ final class ServedProvider implements ServedLink.Handler {
                 "together", plan.together());
     }
 
-    private Map<String, ?> create(Fields params, Fields request, ServedLink.Writer write)
+    private Map<String, ?> create(JsonObject params, JsonObject request, ServedLink.Writer write)
             throws InterruptedException {
         Price price = Results.price(params);
         var batch =
                 new Batch(
-                        params.text("id"),
-                        params.text("token"),
+                        Messages.requireText(params, "id"),
+                        Messages.requireText(params, "token"),
                         params.texts("names"),
-                        spec(params.object("spec")),
+                        spec(Messages.requireObject(params, "spec")),
                         price);
         List<Outcome<Machine>> made =
                 provider()
@@ -178,7 +179,7 @@ final class ServedProvider implements ServedLink.Handler {
                                     try {
                                         write.write(
                                                 Map.of(
-                                                        "id", request.number("id", 0),
+                                                        "id", request.number("id"),
                                                         "event", "machine",
                                                         "machine", machine(machine)));
                                     } catch (IOException e) {
@@ -192,15 +193,15 @@ final class ServedProvider implements ServedLink.Handler {
         return Map.of("outcomes", outcomes);
     }
 
-    private Map<String, ?> list(Fields params) throws InterruptedException {
+    private Map<String, ?> list(JsonObject params) throws InterruptedException {
         Selection selection =
-                switch (params.text("selection")) {
+                switch (Messages.requireText(params, "selection")) {
                     case "cluster" -> Selection.cluster();
-                    case "batch" -> Selection.batch(params.text("batch"));
+                    case "batch" -> Selection.batch(Messages.requireText(params, "batch"));
                     default -> Selection.everythingOfBelt();
                 };
         List<Machine> all = provider().list(selection);
-        int from = params.has("page") ? Integer.parseInt(params.text("page")) : 0;
+        int from = params.has("page") ? Integer.parseInt(Messages.requireText(params, "page")) : 0;
         int to = Math.min(all.size(), from + 1); // each page holds one machine
         var page = all.subList(from, to).stream().map(ServedProvider::machine).toList();
         return to < all.size()
@@ -219,17 +220,17 @@ final class ServedProvider implements ServedLink.Handler {
 
     private List<String> lastIds = List.of();
 
-    private List<Machine> machines(Fields params) {
+    private List<Machine> machines(JsonObject params) {
         var machines = new ArrayList<Machine>();
-        for (Fields each : params.objects("machines")) {
+        for (JsonObject each : params.objects("machines")) {
             machines.add(
                     Machine.named(
-                                    each.text("name"),
-                                    each.text("id"),
+                                    Messages.requireText(each, "name"),
+                                    Messages.requireText(each, "id"),
                                     type.name(),
-                                    each.text("cluster"))
-                            .region(each.text("region", ""))
-                            .batch(each.text("batch", ""))
+                                    Messages.requireText(each, "cluster"))
+                            .region(each.text("region"))
+                            .batch(each.text("batch"))
                             .build());
         }
         lastIds = machines.stream().map(Machine::id).toList();
@@ -274,13 +275,13 @@ final class ServedProvider implements ServedLink.Handler {
                 e.detail().orElse(""));
     }
 
-    private static MachineSpec spec(Fields from) {
+    private static MachineSpec spec(JsonObject from) {
         return new MachineSpec(
-                from.text("size", ""),
-                from.text("region", ""),
-                from.text("image", ""),
-                from.text("sshPublicKey", ""),
-                from.text("userData", ""),
+                from.text("size"),
+                from.text("region"),
+                from.text("image"),
+                from.text("sshPublicKey"),
+                from.text("userData"),
                 from.textMap("labels"),
                 from.textMap("resolved"));
     }

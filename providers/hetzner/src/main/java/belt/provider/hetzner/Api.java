@@ -3,6 +3,7 @@ package belt.provider.hetzner;
 import belt.core.BeltException;
 import belt.core.Secret;
 import belt.core.json.Json;
+import belt.core.json.JsonObject;
 import belt.core.json.JsonReader;
 import belt.net.ProxyChoice;
 import belt.net.ProxyVariables;
@@ -102,7 +103,7 @@ final class Api implements AutoCloseable {
         return budget;
     }
 
-    Item get(String path) throws InterruptedException {
+    JsonObject get(String path) throws InterruptedException {
         return call("GET", path, null);
     }
 
@@ -111,7 +112,7 @@ final class Api implements AutoCloseable {
     ///
     /// @param kind `servers`
     /// @param filter a parameter's name and its value, in turns
-    List<Item> all(String kind, String... filter) throws InterruptedException {
+    List<JsonObject> all(String kind, String... filter) throws InterruptedException {
         var query = new StringBuilder("?per_page=" + PAGE);
         for (int i = 0; i < filter.length; i += 2) {
             query.append('&')
@@ -119,20 +120,20 @@ final class Api implements AutoCloseable {
                     .append('=')
                     .append(URLEncoder.encode(filter[i + 1], StandardCharsets.UTF_8));
         }
-        var items = new LinkedHashMap<Long, Item>();
+        var items = new LinkedHashMap<Long, JsonObject>();
         int total = 0;
         int page = 1;
         for (int requests = 0; requests < MAX_PAGES; requests++) {
-            Item answer = get("/" + kind + query + "&page=" + page);
+            JsonObject answer = get("/" + kind + query + "&page=" + page);
             if (!answer.has(kind)) {
                 throw unreadable("GET /" + kind, "it has no " + kind);
             }
-            answer.objects(kind).forEach(each -> items.put(each.id(), each));
-            Item paging = answer.object("meta").object("pagination");
+            answer.objects(kind).forEach(each -> items.put(each.number("id"), each));
+            JsonObject paging = answer.object("meta").object("pagination");
             int before = total;
             total =
                     paging.has("total_entries")
-                            ? paging.decimal("total_entries").intValue()
+                            ? (int) paging.number("total_entries")
                             : total;
             if (total < before && page > 1) {
                 page = Math.max(1, page - Math.ceilDiv(before - total, PAGE));
@@ -157,9 +158,9 @@ final class Api implements AutoCloseable {
     /// Makes a shared resource unless it is there. Names are unique, so a lost answer or a faster belt shows when it is looked for again.
     ///
     /// @param kind `networks`
-    Item ensure(String kind, String name, Map<String, ?> body) throws InterruptedException {
+    JsonObject ensure(String kind, String name, Map<String, ?> body) throws InterruptedException {
         for (int tries = 1; ; tries++) {
-            Optional<Item> there = all(kind, "name", name).stream().findFirst();
+            Optional<JsonObject> there = all(kind, "name", name).stream().findFirst();
             if (there.isPresent()) {
                 return there.get();
             }
@@ -178,7 +179,7 @@ final class Api implements AutoCloseable {
     }
 
     /// Only a POST is not sent again when its answer is lost.
-    Item call(String method, String path, @Nullable Map<String, ?> body)
+    JsonObject call(String method, String path, @Nullable Map<String, ?> body)
             throws InterruptedException {
         String call = method + " " + path.replaceFirst("\\?.*", "");
         boolean repeatable = !method.equals("POST");
@@ -197,11 +198,11 @@ final class Api implements AutoCloseable {
                 if (answer.statusCode() == 407) {
                     throw new ConnectException("the proxy requires authentication (407)");
                 }
-                Optional<Item> json = parse(answer.body());
+                Optional<JsonObject> json = parse(answer.body());
                 if (answer.statusCode() / 100 == 2) {
                     return json.orElseThrow(() -> unreadable(call, "it is not a JSON object"));
                 }
-                Item error = json.orElse(new Item(Map.of())).object("error");
+                JsonObject error = json.orElse(JsonObject.empty()).object("error");
                 failure = Failures.of(call, answer.statusCode(), error);
                 boolean broken = failure.code() == ProviderProblem.UNAVAILABLE;
                 if (broken && !repeatable && answer.statusCode() != 503) {
@@ -254,10 +255,10 @@ final class Api implements AutoCloseable {
                 .build();
     }
 
-    private static Optional<Item> parse(byte[] body) {
+    private static Optional<JsonObject> parse(byte[] body) {
         try {
             return Optional.of(
-                    new Item(body.length == 0 ? Map.of() : JsonReader.exact(body).object()));
+                    JsonObject.of(body.length == 0 ? Map.of() : JsonReader.exact(body).object()));
         } catch (JsonReader.Malformed _) {
             return Optional.empty();
         }

@@ -2,6 +2,7 @@ package belt.provider.hetzner;
 
 import belt.core.BeltException;
 import belt.core.NaturalOrder;
+import belt.core.json.JsonObject;
 import belt.provider.ImageOffer;
 import belt.provider.MachineSize;
 import belt.provider.Price;
@@ -25,7 +26,7 @@ final class Catalogue {
     private final Api api;
     private final Settings settings;
     private final InstantSource clock;
-    private final Map<String, List<Item>> known = new ConcurrentHashMap<>();
+    private final Map<String, List<JsonObject>> known = new ConcurrentHashMap<>();
 
     Catalogue(Api api, Settings settings, InstantSource clock) {
         this.api = api;
@@ -33,8 +34,8 @@ final class Catalogue {
         this.clock = clock;
     }
 
-    private List<Item> read(String kind, String... filter) throws InterruptedException {
-        List<Item> items = known.get(kind);
+    private List<JsonObject> read(String kind, String... filter) throws InterruptedException {
+        List<JsonObject> items = known.get(kind);
         if (items == null) {
             items =
                     kind.equals("pricing")
@@ -45,7 +46,7 @@ final class Catalogue {
         return items;
     }
 
-    private Item pricing() throws InterruptedException {
+    private JsonObject pricing() throws InterruptedException {
         return read("pricing").getFirst();
     }
 
@@ -67,7 +68,7 @@ final class Catalogue {
 
     List<SizeOffer> sizes() throws InterruptedException {
         var offers = new ArrayList<SizeOffer>();
-        for (Item type : read("server_types")) {
+        for (JsonObject type : read("server_types")) {
             List<String> places =
                     offers(type).stream().filter(Offer::available).map(Offer::region).toList();
             if (!places.isEmpty()) {
@@ -76,7 +77,7 @@ final class Catalogue {
                 offers.add(
                         new SizeOffer(
                                 size(type),
-                                type.decimal("disk").longValue() << 30,
+                                type.number("disk") << 30,
                                 findPrice(type, priced).orElse(null),
                                 places));
             }
@@ -84,14 +85,14 @@ final class Catalogue {
         return offers;
     }
 
-    static MachineSize size(Item type) {
+    static MachineSize size(JsonObject type) {
         return new MachineSize(
                 type.text("name"),
-                (long) (type.decimal("memory").doubleValue() * (1 << 30)),
-                type.decimal("cores").intValue());
+                (long) (type.fraction("memory") * (1 << 30)),
+                (int) type.number("cores"));
     }
 
-    Optional<Item> findType(String name) throws InterruptedException {
+    Optional<JsonObject> findType(String name) throws InterruptedException {
         return read("server_types").stream()
                 .filter(each -> each.text("name").equalsIgnoreCase(name))
                 .findFirst();
@@ -100,16 +101,16 @@ final class Catalogue {
     /// Every type in every location where it is not retired, cheapest first.
     List<Offer> offers() throws InterruptedException {
         var offers = new ArrayList<Offer>();
-        for (Item type : read("server_types")) {
+        for (JsonObject type : read("server_types")) {
             offers.addAll(offers(type));
         }
         offers.sort(Offer.BY_PRICE);
         return offers;
     }
 
-    private List<Offer> offers(Item type) throws InterruptedException {
+    private List<Offer> offers(JsonObject type) throws InterruptedException {
         var offers = new ArrayList<Offer>();
-        for (Item location : type.objects("locations")) {
+        for (JsonObject location : type.objects("locations")) {
             String region = location.text("name");
             Optional<Instant> end = findEnd(location);
             Optional<Price> price = findPrice(type, region);
@@ -119,7 +120,7 @@ final class Catalogue {
                                 type,
                                 region,
                                 price.get(),
-                                !location.text("available").equals("false"),
+                                !location.plain("available").equals("false"),
                                 end));
             }
         }
@@ -139,7 +140,7 @@ final class Catalogue {
     }
 
     /// With the server's IPv4 address, which is charged apart.
-    Optional<Price> findPrice(Item type, String region) throws InterruptedException {
+    Optional<Price> findPrice(JsonObject type, String region) throws InterruptedException {
         BigDecimal rate = isInEuros() ? settings.dollarsPerEuro() : BigDecimal.ONE;
         Price address =
                 pricing().objects("primary_ips").stream()
@@ -150,14 +151,14 @@ final class Catalogue {
         return priceIn(type, region, rate).map(address::plus);
     }
 
-    private static Optional<Price> priceIn(Item priced, String region, BigDecimal rate) {
+    private static Optional<Price> priceIn(JsonObject priced, String region, BigDecimal rate) {
         return priced.objects("prices").stream()
                 .filter(each -> each.text("location").equals(region))
                 .findFirst()
                 .map(each ->
                         new Price(
-                                each.object("price_hourly").decimal("net").multiply(rate),
-                                each.object("price_monthly").decimal("net").multiply(rate)));
+                                price(each, "price_hourly").multiply(rate),
+                                price(each, "price_monthly").multiply(rate)));
     }
 
     List<ImageOffer> images() throws InterruptedException {
@@ -169,25 +170,25 @@ final class Catalogue {
     }
 
     /// Includes deprecated images, which can be ordered until their announced end.
-    private List<Item> systemImages() throws InterruptedException {
+    private List<JsonObject> systemImages() throws InterruptedException {
         return read("images", "type", "system", "include_deprecated", "true").stream()
                 .filter(each -> findEnd(each).map(clock.instant()::isBefore).orElse(true))
                 .toList();
     }
 
     /// Hetzner is replacing the timestamp `deprecated` with the object `deprecation`.
-    static boolean isDeprecated(Item image) {
+    static boolean isDeprecated(JsonObject image) {
         return image.has("deprecation") || image.has("deprecated");
     }
 
-    private static Optional<Instant> findEnd(Item resource) {
+    private static Optional<Instant> findEnd(JsonObject resource) {
         return Optional.of(resource.object("deprecation"))
                 .filter(each -> each.has("unavailable_after"))
                 .map(each -> each.time("unavailable_after"));
     }
 
     /// The oldest release of the same system that is not older than `name`, such as `debian-13` once `debian-12` has been removed.
-    Optional<Item> findImageOrSuccessor(String name, Item type) throws InterruptedException {
+    Optional<JsonObject> findImageOrSuccessor(String name, JsonObject type) throws InterruptedException {
         String releases = Pattern.quote(name.replaceFirst("-[0-9.]+$", "")) + "-[0-9.]+";
         return systemImages().stream()
                 .filter(each -> each.text("architecture").equals(type.text("architecture")))
@@ -198,9 +199,9 @@ final class Catalogue {
     }
 
     /// An image has one name for all architectures, and an id for each.
-    Item requireImage(String word, Item type) throws InterruptedException {
+    JsonObject requireImage(String word, JsonObject type) throws InterruptedException {
         String architecture = type.text("architecture");
-        List<Item> candidates;
+        List<JsonObject> candidates;
         try {
             candidates =
                     word.matches("[0-9]{1,18}")
@@ -209,18 +210,18 @@ final class Catalogue {
         } catch (BeltException.NotFound _) {
             candidates = List.of();
         }
-        List<Item> fitting =
+        List<JsonObject> fitting =
                 candidates.stream()
                         .filter(each -> each.text("architecture").equals(architecture))
                         .toList();
-        Optional<Item> byId =
-                fitting.stream().filter(each -> each.text("id").equals(word)).findFirst();
+        Optional<JsonObject> byId =
+                fitting.stream().filter(each -> each.plain("id").equals(word)).findFirst();
         return byId.isPresent()
                 ? byId.get()
                 : require(fitting, word, ProviderProblem.UNKNOWN_IMAGE, architecture + " image");
     }
 
-    private static Item require(List<Item> all, String name, ProviderProblem problem, String what) {
+    private static JsonObject require(List<JsonObject> all, String name, ProviderProblem problem, String what) {
         return all.stream()
                 .filter(each -> each.text("name").equalsIgnoreCase(name))
                 .findFirst()
@@ -238,5 +239,14 @@ final class Catalogue {
                             ? unknown
                             : unknown.withDetail("available: " + String.join(", ", names));
                 });
+    }
+
+    /// The API writes prices as strings; zero if there is none.
+    private static BigDecimal price(JsonObject prices, String period) {
+        try {
+            return new BigDecimal(prices.plain(period, "net"));
+        } catch (NumberFormatException _) {
+            return BigDecimal.ZERO;
+        }
     }
 }

@@ -1,6 +1,7 @@
 package belt.provider.hetzner;
 
 import belt.core.BeltException;
+import belt.core.json.JsonObject;
 import belt.provider.ProviderProblem;
 
 /// Maps Hetzner's errors to belt's.
@@ -9,7 +10,7 @@ final class Failures {
 
     /// @param call `POST /servers`
     /// @param error empty if the answer had none
-    static BeltException of(String call, int status, Item error) {
+    static BeltException of(String call, int status, JsonObject error) {
         String code = error.text("code");
         String what = "Hetzner responded to " + call + " with " + (code.isEmpty() ? status : code);
         BeltException failure =
@@ -50,15 +51,15 @@ final class Failures {
     }
 
     /// The error of an action that Hetzner had accepted.
-    static BeltException ofAction(Item action) {
+    static BeltException ofAction(JsonObject action) {
         BeltException mapped = of(action.text("command"), 0, action.object("error"));
         return mapped instanceof BeltException.Refused
                 ? mapped
                 : new BeltException.OperationFailed(HetznerProblem.ACTION_FAILED, describe(action));
     }
 
-    static String describe(Item action) {
-        Item error = action.object("error");
+    static String describe(JsonObject action) {
+        JsonObject error = action.object("error");
         return "Hetzner's action "
                 + action.text("command")
                 + " failed: "

@@ -1,6 +1,7 @@
 package belt.provider.hetzner;
 
 import belt.core.BeltException;
+import belt.core.json.JsonObject;
 import belt.provider.FirewallPlan;
 import belt.provider.FirewallPlan.Change;
 import belt.provider.FirewallPlan.Kind;
@@ -42,9 +43,9 @@ record Firewalls(Api api, Names names) {
                         names.selector() + (members == Members.ALL ? "" : "," + Names.MANAGER)));
     }
 
-    private Map<Members, Item> find() throws InterruptedException {
-        var found = new EnumMap<Members, Item>(Members.class);
-        for (Item firewall : api.all("firewalls", "label_selector", names.selector())) {
+    private Map<Members, JsonObject> find() throws InterruptedException {
+        var found = new EnumMap<Members, JsonObject>(Members.class);
+        for (JsonObject firewall : api.all("firewalls", "label_selector", names.selector())) {
             Stream.of(Members.values())
                     .filter(members -> name(members).equals(firewall.text("name")))
                     .forEach(members -> found.put(members, firewall));
@@ -78,7 +79,7 @@ record Firewalls(Api api, Names names) {
     void apply(FirewallPlan plan) throws InterruptedException {
         for (Members members : List.of(Members.MANAGERS, Members.ALL)) {
 
-            Item firewall =
+            JsonObject firewall =
                     api.ensure(
                             "firewalls",
                             name(members),
@@ -102,14 +103,14 @@ record Firewalls(Api api, Names names) {
                         .forEach(rule -> rules.add(rule.members()));
                 api.call(
                         "POST",
-                        "/firewalls/" + firewall.id() + "/actions/set_rules",
+                        "/firewalls/" + firewall.number("id") + "/actions/set_rules",
                         Map.of("rules", rules));
             }
         }
     }
 
     void forget() throws InterruptedException {
-        for (Item firewall : find().values()) {
+        for (JsonObject firewall : find().values()) {
             List<Map<String, Object>> targets =
                     firewall.objects("applied_to").stream()
                             .map(each ->
@@ -122,10 +123,10 @@ record Firewalls(Api api, Names names) {
             if (!targets.isEmpty()) {
                 api.call(
                         "POST",
-                        "/firewalls/" + firewall.id() + "/actions/remove_from_resources",
+                        "/firewalls/" + firewall.number("id") + "/actions/remove_from_resources",
                         Map.of("remove_from", targets));
             }
-            api.delete("/firewalls/" + firewall.id());
+            api.delete("/firewalls/" + firewall.number("id"));
         }
     }
 
@@ -189,20 +190,20 @@ record Firewalls(Api api, Names names) {
         return rule.to() + " " + traffic(rule) + " " + rule.from();
     }
 
-    private static boolean isKnown(Item rule) {
+    private static boolean isKnown(JsonObject rule) {
         return rule.text("direction").equals("in")
                 && Set.of("tcp", "udp", "icmp").contains(rule.text("protocol"));
     }
 
-    private static List<FirewallRule> read(Item firewall, Members members) {
+    private static List<FirewallRule> read(JsonObject firewall, Members members) {
         var rules = new ArrayList<FirewallRule>();
-        for (Item rule : firewall.objects("rules").stream().filter(Firewalls::isKnown).toList()) {
+        for (JsonObject rule : firewall.objects("rules").stream().filter(Firewalls::isKnown).toList()) {
             Protocol protocol = Protocol.valueOf(rule.text("protocol").toUpperCase(Locale.ROOT));
             String[] ends =
                     (protocol == Protocol.ICMP
                                     ? "0"
-                                    : rule.text("port").matches("[0-9]{1,5}(-[0-9]{1,5})?")
-                                            ? rule.text("port")
+                                    : rule.plain("port").matches("[0-9]{1,5}(-[0-9]{1,5})?")
+                                            ? rule.plain("port")
                                             : "1-" + LAST_PORT)
                             .split("-", 2);
             for (Object source : rule.list("source_ips")) {

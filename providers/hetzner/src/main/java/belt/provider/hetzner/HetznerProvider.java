@@ -3,6 +3,7 @@ package belt.provider.hetzner;
 import belt.core.BeltException;
 import belt.core.Outcome;
 import belt.core.Secret;
+import belt.core.json.JsonObject;
 import belt.provider.Account;
 import belt.provider.Answers;
 import belt.provider.Batch;
@@ -66,11 +67,10 @@ final class HetznerProvider extends CloudProvider {
     @Override
     public Account check() throws InterruptedException {
         int count =
-                api.get("/servers?per_page=1")
+                (int) api.get("/servers?per_page=1")
                         .object("meta")
                         .object("pagination")
-                        .decimal("total_entries")
-                        .intValue();
+                        .number("total_entries");
         var facts = new LinkedHashMap<String, String>();
         facts.put("requests left", api.budget().remaining() + " of " + Budget.CALLS);
         return new Account("", 0, count, facts);
@@ -99,12 +99,12 @@ final class HetznerProvider extends CloudProvider {
     @Override
     public Optional<SizeOffer> findResizeOffer(Machine machine, String size)
             throws InterruptedException {
-        Item server = actions.require(machine);
-        Item wanted = types.forResize(size, server);
+        JsonObject server = actions.require(machine);
+        JsonObject wanted = types.forResize(size, server);
         return Optional.of(
                 new SizeOffer(
                         Catalogue.size(wanted),
-                        server.decimal("primary_disk_size").longValue() << 30,
+                        server.number("primary_disk_size") << 30,
                         catalogue.findPrice(wanted, machine.region()).orElse(null),
                         List.of(machine.region())));
     }
@@ -201,9 +201,9 @@ final class HetznerProvider extends CloudProvider {
 
     @Override
     public void removeSshKey(String publicKey) throws InterruptedException {
-        for (Item key : api.all("ssh_keys", "label_selector", names.selector())) {
+        for (JsonObject key : api.all("ssh_keys", "label_selector", names.selector())) {
             if (Planner.material(key.text("public_key")).equals(Planner.material(publicKey))) {
-                api.delete("/ssh_keys/" + key.id());
+                api.delete("/ssh_keys/" + key.number("id"));
             }
         }
     }
@@ -214,13 +214,13 @@ final class HetznerProvider extends CloudProvider {
                 names.cluster(),
                 servers.select(names.selector()).stream()
                         .filter(each -> !each.text("status").equals("deleting"))
-                        .map(each -> each.labels().getOrDefault(Names.MACHINE, each.text("name")))
+                        .map(each -> each.textMap("labels").getOrDefault(Names.MACHINE, each.text("name")))
                         .toList(),
                 "at Hetzner");
         firewalls.forget();
         for (String kind : List.of("placement_groups", "networks", "ssh_keys")) {
-            for (Item each : api.all(kind, "label_selector", names.selector())) {
-                api.delete("/" + kind + "/" + each.id());
+            for (JsonObject each : api.all(kind, "label_selector", names.selector())) {
+                api.delete("/" + kind + "/" + each.number("id"));
             }
         }
     }

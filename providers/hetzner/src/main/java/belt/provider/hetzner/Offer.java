@@ -1,5 +1,6 @@
 package belt.provider.hetzner;
 
+import belt.core.json.JsonObject;
 import belt.provider.Price;
 import java.time.Instant;
 import java.util.Comparator;
@@ -11,7 +12,7 @@ import java.util.stream.Stream;
 /// @param price includes the IPv4 address
 /// @param available what the catalog says; it can be wrong in both directions
 /// @param end when the type will be retired there, if that has been announced
-record Offer(Item type, String region, Price price, boolean available, Optional<Instant> end) {
+record Offer(JsonObject type, String region, Price price, boolean available, Optional<Instant> end) {
     static final Comparator<Offer> BY_PRICE =
             Comparator.comparing((Offer each) -> each.price().perHour())
                     .thenComparing(Offer::name)
@@ -32,15 +33,15 @@ record Offer(Item type, String region, Price price, boolean available, Optional<
     }
 
     /// Whether it has the architecture and at least the memory of another type.
-    boolean holds(Item other) {
+    boolean holds(JsonObject other) {
         return has(other.text("architecture"), Catalogue.size(other).memoryBytes());
     }
 
     /// Whether it is in no respect smaller than another type.
-    boolean replaces(Item other) {
+    boolean replaces(JsonObject other) {
         return holds(other)
                 && Stream.of("cores", "disk")
-                        .allMatch(each -> type.decimal(each).compareTo(other.decimal(each)) >= 0)
+                        .allMatch(each -> type.fraction(each) >= other.fraction(each))
                 && (other.text("cpu_type").equals("shared")
                         || type.text("cpu_type").equals(other.text("cpu_type")));
     }

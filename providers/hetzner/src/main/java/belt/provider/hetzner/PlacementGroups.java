@@ -1,5 +1,6 @@
 package belt.provider.hetzner;
 
+import belt.core.json.JsonObject;
 import belt.provider.CreateRequest;
 import belt.provider.Machine;
 import java.util.ArrayList;
@@ -33,7 +34,7 @@ final class PlacementGroups {
     /// @param notes receives a warning when managers cannot be separated
     PlacementGroups(
             CreateRequest request,
-            List<Item> groups,
+            List<JsonObject> groups,
             List<Machine> existing,
             Names names,
             Set<String> notes) {
@@ -42,7 +43,7 @@ final class PlacementGroups {
         Map<String, String> byId =
                 existing.stream().collect(Collectors.toMap(Machine::id, Machine::name));
         String prefix = names.shared("");
-        for (Item group : groups) {
+        for (JsonObject group : groups) {
             if (group.text("name").startsWith(prefix)) {
                 members.put(
                         group.text("name").substring(prefix.length()),

@@ -3,6 +3,7 @@ package belt.provider.hetzner;
 import belt.core.BeltException;
 import belt.core.Sha256;
 import belt.core.Words;
+import belt.core.json.JsonObject;
 import belt.provider.Batch;
 import belt.provider.CreatePlan;
 import belt.provider.CreateRequest;
@@ -77,7 +78,7 @@ record Planner(
                             + " bytes, but Hetzner's limit is "
                             + HetznerType.USER_DATA_BYTES);
         }
-        List<Item> listed = servers.select(names.selector());
+        List<JsonObject> listed = servers.select(names.selector());
         List<Machine> there = servers.machines(listed);
         Map<String, Place> places = places(request, there);
         var notes = new LinkedHashSet<String>();
@@ -114,7 +115,7 @@ record Planner(
     }
 
     /// Resolves type, location and image, with a note for each that is not literally what was asked for.
-    private Choice choose(MachineSpec asked, String region, List<Item> listed, Set<String> notes)
+    private Choice choose(MachineSpec asked, String region, List<JsonObject> listed, Set<String> notes)
             throws InterruptedException {
         Offer offer = types.forOrder(asked.size(), region, listed);
         var labels = new HashMap<>(asked.labels());
@@ -150,15 +151,15 @@ record Planner(
                                         + " on "
                                         + LocalDate.ofInstant(end, ZoneOffset.UTC)));
 
-        Optional<Item> release =
+        Optional<JsonObject> release =
                 mayReplace(asked.image(), listed)
                         ? catalogue.findImageOrSuccessor(asked.image(), offer.type())
                         : Optional.empty();
-        Item image =
+        JsonObject image =
                 release.isPresent()
                         ? release.get()
                         : catalogue.requireImage(asked.image(), offer.type());
-        String imageName = or(image.text("name"), image.text("id"));
+        String imageName = or(image.text("name"), image.plain("id"));
         if (release.isPresent() && !imageName.equals(asked.image())) {
             notes.add(
                     "Hetzner no longer offers the image "
@@ -186,7 +187,7 @@ record Planner(
         return new Choice(
                 asked.withSize(offer.name())
                         .withRegion(offer.region())
-                        .withImage(image.text("id"))
+                        .withImage(image.plain("id"))
                         .withLabels(labels)
                         .withResolved(resolved),
                 offer.price(),
@@ -196,13 +197,13 @@ record Planner(
     }
 
     /// Only the default image and those that the cluster may be using get a successor. A server can lose the record of a removed image.
-    private static boolean mayReplace(String image, List<Item> listed) {
+    private static boolean mayReplace(String image, List<JsonObject> listed) {
         return image.equals(Settings.DEFAULT_IMAGE)
                 || listed.stream()
                         .anyMatch(each ->
                                 !each.has("image")
                                         || image.equals(each.object("image").text("name"))
-                                        || image.equals(each.labels().get(REPLACES_IMAGE)));
+                                        || image.equals(each.textMap("labels").get(REPLACES_IMAGE)));
     }
 
     private static String or(String asked, String usual) {
@@ -323,7 +324,7 @@ record Planner(
     /// The project may have the key under another name, and takes it only once.
     private String key(String line) throws InterruptedException {
         String material = material(line);
-        Optional<Item> there =
+        Optional<JsonObject> there =
                 api.all("ssh_keys").stream()
                         .filter(each -> material(each.text("public_key")).equals(material))
                         .findFirst();
@@ -349,7 +350,7 @@ record Planner(
                                     "placement_groups",
                                     names.shared(stem).strip(),
                                     Map.of("type", "spread", "labels", names.own()))
-                            .id());
+                            .number("id"));
         } catch (BeltException.Refused _) {
             return Optional.empty();
         }

@@ -82,6 +82,6 @@ record PrivateNetwork(String zone, int number) {
                                                 zone,
                                                 "ip_range",
                                                 range))))
-                .id();
+                .number("id");
     }
 }

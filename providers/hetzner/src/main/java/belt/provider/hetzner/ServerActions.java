@@ -4,6 +4,7 @@ import belt.core.BeltException;
 import belt.core.Fanout;
 import belt.core.Outcome;
 import belt.core.Words;
+import belt.core.json.JsonObject;
 import belt.provider.Answers;
 import belt.provider.Labels;
 import belt.provider.Machine;
@@ -37,14 +38,14 @@ record ServerActions(ProviderContext context, Api api, Servers servers) implemen
     private static final int FEW = 5;
 
     private interface Action {
-        void on(Item server) throws InterruptedException;
+        void on(JsonObject server) throws InterruptedException;
     }
 
     /// Those that exist, by id.
-    private Map<String, Item> look(Collection<Machine> machines) throws InterruptedException {
-        var found = new HashMap<String, Item>();
+    private Map<String, JsonObject> look(Collection<Machine> machines) throws InterruptedException {
+        var found = new HashMap<String, JsonObject>();
         if (machines.size() > FEW) {
-            servers.select(Names.CLUSTER).forEach(each -> found.put(each.text("id"), each));
+            servers.select(Names.CLUSTER).forEach(each -> found.put(each.plain("id"), each));
         }
         for (Machine machine : machines) {
             // one without belt's label is in no listing, and must be refused all the same
@@ -63,7 +64,7 @@ record ServerActions(ProviderContext context, Api api, Servers servers) implemen
     private List<Outcome<Machine>> each(
             Collection<Machine> machines, boolean mayBeGone, Action action)
             throws InterruptedException {
-        Map<String, Item> found = look(machines);
+        Map<String, JsonObject> found = look(machines);
         return new Fanout(context.parallel())
                 .run(
                         machines.stream()
@@ -71,14 +72,14 @@ record ServerActions(ProviderContext context, Api api, Servers servers) implemen
                                         new Fanout.Job<>(
                                                 machine.name(),
                                                 () -> {
-                                                    Item server = found.get(machine.id());
+                                                    JsonObject server = found.get(machine.id());
                                                     if (server == null && !mayBeGone) {
                                                         throw gone(machine);
                                                     }
                                                     if (server != null) {
                                                         if (!Names.encode(machine.cluster())
                                                                 .equals(
-                                                                        server.labels()
+                                                                        server.textMap("labels")
                                                                                 .get(
                                                                                         Names
                                                                                                 .CLUSTER))) {
@@ -102,21 +103,21 @@ record ServerActions(ProviderContext context, Api api, Servers servers) implemen
                 "Hetzner has no server " + machine.id() + " for " + machine.name());
     }
 
-    Item require(Machine machine) throws InterruptedException {
+    JsonObject require(Machine machine) throws InterruptedException {
         return look(List.of(machine)).values().stream()
                 .findFirst()
                 .orElseThrow(() -> gone(machine));
     }
 
-    private Item act(Item server, String action, Map<String, ?> body) throws InterruptedException {
-        return api.call("POST", "/servers/" + server.id() + "/actions/" + action, body)
+    private JsonObject act(JsonObject server, String action, Map<String, ?> body) throws InterruptedException {
+        return api.call("POST", "/servers/" + server.number("id") + "/actions/" + action, body)
                 .object("action");
     }
 
     /// Waits for an action to end, and throws its error.
-    private void complete(Item begun) throws InterruptedException {
+    private void complete(JsonObject begun) throws InterruptedException {
         Instant end = context.around().clock().instant().plus(context.timeout());
-        Item action = begun;
+        JsonObject action = begun;
         while (action.text("status").equals("running")) {
             String what = "Hetzner's action " + action.text("command");
             if (!context.around().clock().instant().isBefore(end)) {
@@ -125,7 +126,7 @@ record ServerActions(ProviderContext context, Api api, Servers servers) implemen
                         what + " is still running after " + context.timeout().toSeconds() + " s");
             }
             context.around().waiting().pause(POLL, what);
-            action = api.get("/actions/" + action.id()).object("action");
+            action = api.get("/actions/" + action.number("id")).object("action");
         }
         if (action.has("error")) {
             throw Failures.ofAction(action);
@@ -140,16 +141,16 @@ record ServerActions(ProviderContext context, Api api, Servers servers) implemen
         };
     }
 
-    private static Predicate<Item> is(String status) {
+    private static Predicate<JsonObject> is(String status) {
         return server ->
-                server.text("status").equals(status) && !server.text("locked").equals("true");
+                server.text("status").equals(status) && !server.plain("locked").equals("true");
     }
 
     /// Waits for those that have not failed.
     ///
     /// @param wanted for the message: `off`
     private List<Outcome<Machine>> await(
-            List<Outcome<Machine>> begun, Predicate<Item> done, String wanted, Duration limit)
+            List<Outcome<Machine>> begun, Predicate<JsonObject> done, String wanted, Duration limit)
             throws InterruptedException {
         var outcomes = new LinkedHashMap<String, Outcome<Machine>>();
         var open = new ArrayList<Machine>();
@@ -161,11 +162,11 @@ record ServerActions(ProviderContext context, Api api, Servers servers) implemen
         }
         Instant end = context.around().clock().instant().plus(limit);
         while (!open.isEmpty()) {
-            Map<String, Item> found = look(open);
+            Map<String, JsonObject> found = look(open);
             boolean late = !context.around().clock().instant().isBefore(end);
             for (Iterator<Machine> machines = open.iterator(); machines.hasNext(); ) {
                 Machine machine = machines.next();
-                Item server = found.get(machine.id());
+                JsonObject server = found.get(machine.id());
                 if (server == null) {
                     outcomes.put(
                             machine.name(), new Outcome.Failed<>(machine.name(), gone(machine)));
@@ -203,7 +204,7 @@ record ServerActions(ProviderContext context, Api api, Servers servers) implemen
 
     @Override
     public List<Machine> find(Collection<Machine> machines) throws InterruptedException {
-        Map<String, Item> found = look(machines);
+        Map<String, JsonObject> found = look(machines);
         return servers.machines(
                 machines.stream()
                         .flatMap(each -> Stream.ofNullable(found.get(each.id())))
@@ -212,7 +213,7 @@ record ServerActions(ProviderContext context, Api api, Servers servers) implemen
 
     @Override
     public List<Outcome<Machine>> delete(Collection<Machine> machines) throws InterruptedException {
-        return each(machines, true, server -> api.delete("/servers/" + server.id()));
+        return each(machines, true, server -> api.delete("/servers/" + server.number("id")));
     }
 
     @Override
@@ -266,7 +267,7 @@ record ServerActions(ProviderContext context, Api api, Servers servers) implemen
     public List<Outcome<Machine>> resize(Collection<Machine> machines, MachineSize size)
             throws InterruptedException {
         String type = size.text();
-        Predicate<Item> fits = server -> server.object("server_type").text("name").equals(type);
+        Predicate<JsonObject> fits = server -> server.object("server_type").text("name").equals(type);
         return await(
                 each(
                         machines,
@@ -297,9 +298,9 @@ record ServerActions(ProviderContext context, Api api, Servers servers) implemen
                 machines,
                 false,
                 server -> {
-                    Map<String, String> labels = server.labels();
+                    Map<String, String> labels = server.textMap("labels");
                     change.accept(labels);
-                    api.call("PUT", "/servers/" + server.id(), Map.of("labels", labels));
+                    api.call("PUT", "/servers/" + server.number("id"), Map.of("labels", labels));
                 });
     }
 

@@ -1,6 +1,7 @@
 package belt.provider.hetzner;
 
 import belt.core.BeltException;
+import belt.core.json.JsonObject;
 import belt.provider.Batch;
 import belt.provider.MachineSpec;
 import belt.provider.Price;
@@ -31,20 +32,20 @@ final class ServerOrders {
     }
 
     /// Creates the batch's only server, or finds it if an earlier call has created it.
-    Item create(Batch batch) throws InterruptedException {
+    JsonObject create(Batch batch) throws InterruptedException {
         try {
             return order(batch);
         } catch (BeltException.Refused | BeltException.Conflict | BeltException.InvalidInput e) {
             // the earlier call may have taken the last server in stock, or the last of the quota
             String name = names.server(batch.names().getFirst());
-            for (Item server : api.all("servers", "name", name)) {
+            for (JsonObject server : api.all("servers", "name", name)) {
                 if (server.text("status").equals("deleting")) {
                     throw new BeltException.Unreachable(
                             ProviderProblem.UNAVAILABLE,
                             "Hetzner is still deleting the previous server " + name,
                             e);
                 }
-                if (batch.id().equals(server.labels().get(Names.BATCH))) {
+                if (batch.id().equals(server.textMap("labels").get(Names.BATCH))) {
                     return server;
                 }
             }
@@ -56,7 +57,7 @@ final class ServerOrders {
         }
     }
 
-    private Item order(Batch batch) throws InterruptedException {
+    private JsonObject order(Batch batch) throws InterruptedException {
         MachineSpec spec = batch.spec();
         List<String> locations =
                 Stream.of(
@@ -72,12 +73,12 @@ final class ServerOrders {
         for (Offer offer : withinPlan(batch, locations)) {
             try {
                 requireNoRepeatedFailure(earlier, offer.region());
-                Item answer =
+                JsonObject answer =
                         api.call(
                                 "POST",
                                 "/servers",
                                 body(batch, batch.names().getFirst(), offer.region()));
-                earlier.add(new Attempt(offer.region(), answer.object("action").id()));
+                earlier.add(new Attempt(offer.region(), answer.object("action").number("id")));
                 return answer.object("server");
             } catch (BeltException e) {
                 if (e.code() != HetznerProblem.SOLD_OUT) {
@@ -117,7 +118,7 @@ final class ServerOrders {
         List<Attempt> here =
                 earlier.stream().filter(each -> each.location().equals(location)).toList();
         if (here.size() > 1) {
-            Item action = api.get("/actions/" + here.getLast().action()).object("action");
+            JsonObject action = api.get("/actions/" + here.getLast().action()).object("action");
             if (action.has("error")) {
                 throw Failures.ofAction(action);
             }

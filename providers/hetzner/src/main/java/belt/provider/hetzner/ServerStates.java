@@ -1,6 +1,7 @@
 package belt.provider.hetzner;
 
 import belt.core.BeltException;
+import belt.core.json.JsonObject;
 import belt.provider.MachineBuilder;
 import belt.provider.MachineState;
 import java.time.Duration;
@@ -34,11 +35,11 @@ final class ServerStates {
     }
 
     /// @param attached whether the server has an address in one of the cluster's networks
-    MachineBuilder withState(MachineBuilder machine, Item server, boolean attached)
+    MachineBuilder withState(MachineBuilder machine, JsonObject server, boolean attached)
             throws InterruptedException {
         String status = server.text("status");
         boolean off = status.equals("off");
-        boolean checked = server.labels().containsKey(Names.CHECKED);
+        boolean checked = server.textMap("labels").containsKey(Names.CHECKED);
         if (status.equals("deleting")) {
             return machine.state(MachineState.CHANGING, status);
         }
@@ -47,15 +48,15 @@ final class ServerStates {
             return machine.state(MachineState.NEW);
         }
         if (attached && status.equals("running")) {
-            completed.add(server.id());
+            completed.add(server.number("id"));
         }
         if (checked
-                && !completed.contains(server.id())
+                && !completed.contains(server.number("id"))
                 && (!attached || (off && isYounger(server, RECENT)))) {
-            List<Item> actions;
+            List<JsonObject> actions;
             try {
                 actions =
-                        api.get("/servers/" + server.id() + "/actions?sort=id&per_page=" + Api.PAGE)
+                        api.get("/servers/" + server.number("id") + "/actions?sort=id&per_page=" + Api.PAGE)
                                 .objects("actions");
             } catch (BeltException.NotFound _) {
                 return machine.state(MachineState.CHANGING, "deleting");
@@ -72,7 +73,7 @@ final class ServerStates {
                             .anyMatch(each -> each.text("command").equals("create_server"))) {
                 return incomplete(machine, server, actions);
             }
-            completed.add(server.id());
+            completed.add(server.number("id"));
         }
         return switch (status) {
             case "running" -> machine.state(MachineState.ACTIVE);
@@ -83,8 +84,8 @@ final class ServerStates {
         };
     }
 
-    private MachineBuilder incomplete(MachineBuilder machine, Item server, List<Item> actions) {
-        Optional<Item> failed = actions.stream().filter(each -> each.has("error")).findFirst();
+    private MachineBuilder incomplete(MachineBuilder machine, JsonObject server, List<JsonObject> actions) {
+        Optional<JsonObject> failed = actions.stream().filter(each -> each.has("error")).findFirst();
         if (failed.isPresent()) {
             return machine.state(MachineState.FAILED, Failures.describe(failed.get()));
         }
@@ -101,11 +102,11 @@ final class ServerStates {
                                 : "Hetzner gave it no private address");
     }
 
-    private boolean isYounger(Item server, Duration age) {
+    private boolean isYounger(JsonObject server, Duration age) {
         return server.time("created").plus(age).isAfter(clock.instant());
     }
 
-    private static boolean succeeded(List<Item> actions, String command) {
+    private static boolean succeeded(List<JsonObject> actions, String command) {
         return actions.stream()
                 .anyMatch(each ->
                         each.text("command").equals(command)

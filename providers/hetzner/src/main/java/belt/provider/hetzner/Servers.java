@@ -1,5 +1,6 @@
 package belt.provider.hetzner;
 
+import belt.core.json.JsonObject;
 import belt.provider.Machine;
 import belt.provider.MachineBuilder;
 import belt.provider.MachineNetwork;
@@ -31,13 +32,13 @@ final class Servers {
         this.around = around;
     }
 
-    List<Item> select(String selector) throws InterruptedException {
+    List<JsonObject> select(String selector) throws InterruptedException {
         Instant now = around.clock().instant();
         if (nextListing.isAfter(now) && api.budget().remaining() < Budget.CALLS / 2) {
             around.waiting()
                     .pause(Duration.between(now, nextListing), "the Hetzner project's rate limit");
         }
-        List<Item> servers = api.all("servers", "label_selector", selector, "sort", "id");
+        List<JsonObject> servers = api.all("servers", "label_selector", selector, "sort", "id");
         if (servers.size() > Api.PAGE) {
             nextListing =
                     around.clock()
@@ -51,16 +52,16 @@ final class Servers {
         return machines(select(selector));
     }
 
-    List<Machine> machines(List<Item> servers) throws InterruptedException {
+    List<Machine> machines(List<JsonObject> servers) throws InterruptedException {
         var machines = new ArrayList<Machine>();
-        for (Item server : servers) {
+        for (JsonObject server : servers) {
             machines.add(machine(server));
         }
         return machines;
     }
 
-    Machine machine(Item server) throws InterruptedException {
-        Map<String, String> labels = server.labels();
+    Machine machine(JsonObject server) throws InterruptedException {
+        Map<String, String> labels = server.textMap("labels");
         String region = server.object("location").text("name");
         String address = server.object("public_net").object("ipv4").text("ip");
         String inside =
@@ -71,16 +72,16 @@ final class Servers {
                         .orElse("");
         // Hetzner assigns a /64, and its images configure the first address
         String ipv6 = server.object("public_net").object("ipv6").text("ip").replace("::/64", "::1");
-        Item image = server.object("image");
+        JsonObject image = server.object("image");
         MachineBuilder machine =
                 Machine.named(
                                 labels.getOrDefault(Names.MACHINE, server.text("name")),
-                                server.text("id"),
+                                server.plain("id"),
                                 HetznerType.NAME,
                                 Names.decode(labels.getOrDefault(Names.CLUSTER, "")))
                         .region(region)
                         .size(Catalogue.size(server.object("server_type")))
-                        .image(image.has("name") ? image.text("name") : image.text("id"))
+                        .image(image.has("name") ? image.text("name") : image.plain("id"))
                         .addresses(
                                 Stream.of(address, inside, ipv6)
                                         .filter(each -> !each.isEmpty())
@@ -103,7 +104,7 @@ final class Servers {
         String site =
                 PrivateNetwork.of(network)
                         .map(each -> each.site().name())
-                        .orElse("hetzner/" + server.text("id"));
+                        .orElse("hetzner/" + server.plain("id"));
         return machine.network(
                         new MachineNetwork(site, inside.isEmpty() ? address : inside, address))
                 .build();

@@ -1,10 +1,10 @@
 package belt.provider.hetzner;
 
 import belt.core.BeltException;
+import belt.core.json.JsonObject;
 import belt.provider.Labels;
 import belt.provider.MachineSize;
 import belt.provider.ProviderProblem;
-import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -26,8 +26,8 @@ record TypeSelector(Catalogue catalogue, Settings settings) {
     }
 
     /// Resolves a size without regard to an order: a named type need not be on sale.
-    Item requireType(String size) throws InterruptedException {
-        Optional<Item> named = catalogue.findType(size);
+    JsonObject requireType(String size) throws InterruptedException {
+        Optional<JsonObject> named = catalogue.findType(size);
         return named.isPresent()
                 ? named.get()
                 : forOrder(size, settings.region(), List.of()).type();
@@ -35,11 +35,11 @@ record TypeSelector(Catalogue catalogue, Settings settings) {
 
     /// @param size a type, or an amount of memory
     /// @param servers those of the cluster; a retired type is replaced only for a cluster that exists
-    Offer forOrder(String size, String region, List<Item> servers) throws InterruptedException {
+    Offer forOrder(String size, String region, List<JsonObject> servers) throws InterruptedException {
         List<String> locations = locations(region);
         Predicate<Offer> wanted = matching(size, X86);
         if (offers(wanted, locations).isEmpty() && !servers.isEmpty()) {
-            Optional<Item> retired = findRetired(size, locations, servers);
+            Optional<JsonObject> retired = findRetired(size, locations, servers);
             if (retired.isPresent()) {
                 wanted = each -> each.replaces(retired.get());
             }
@@ -61,7 +61,7 @@ record TypeSelector(Catalogue catalogue, Settings settings) {
     }
 
     /// Hetzner eventually drops a retired type from its catalog, but still describes it on each server.
-    private Optional<Item> findRetired(String size, List<String> locations, List<Item> servers)
+    private Optional<JsonObject> findRetired(String size, List<String> locations, List<JsonObject> servers)
             throws InterruptedException {
         return catalogue
                 .findType(size)
@@ -76,14 +76,14 @@ record TypeSelector(Catalogue catalogue, Settings settings) {
                                         size.equalsIgnoreCase(
                                                         each.object("server_type").text("name"))
                                                 || size.equalsIgnoreCase(
-                                                        each.labels().get(Labels.REPLACES_SIZE)))
+                                                        each.textMap("labels").get(Labels.REPLACES_SIZE)))
                                 .map(each -> each.object("server_type"))
                                 .findFirst());
     }
 
     /// A server keeps its location, its architecture and its disk.
-    Item forResize(String size, Item server) throws InterruptedException {
-        Item current = server.object("server_type");
+    JsonObject forResize(String size, JsonObject server) throws InterruptedException {
+        JsonObject current = server.object("server_type");
         if (size.equalsIgnoreCase(current.text("name"))
                 || MachineSize.findMemory(size)
                         .equals(Optional.of(Catalogue.size(current).memoryBytes()))) {
@@ -91,12 +91,12 @@ record TypeSelector(Catalogue catalogue, Settings settings) {
         }
         String region = server.object("location").text("name");
         String architecture = current.text("architecture");
-        BigDecimal disk = server.decimal("primary_disk_size");
+        double disk = server.fraction("primary_disk_size");
         Predicate<Offer> possible =
                 each ->
                         each.region().equals(region)
                                 && each.has(architecture, 0)
-                                && each.type().decimal("disk").compareTo(disk) >= 0;
+                                && each.type().fraction("disk") >= disk;
         List<Offer> offers = offers(possible.and(matching(size, architecture)), List.of(region));
         Optional<Offer> best =
                 offers.stream()
@@ -175,7 +175,7 @@ record TypeSelector(Catalogue catalogue, Settings settings) {
     }
 
     private Predicate<Offer> similar(String size, String architecture) throws InterruptedException {
-        Optional<Item> type = catalogue.findType(size);
+        Optional<JsonObject> type = catalogue.findType(size);
         long memory = MachineSize.findMemory(size).orElse(0L);
         return each -> type.isPresent() ? each.holds(type.get()) : each.has(architecture, memory);
     }

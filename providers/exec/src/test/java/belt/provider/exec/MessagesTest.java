@@ -3,6 +3,7 @@ package belt.provider.exec;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import belt.core.json.JsonObject;
 import belt.provider.MachineNetwork;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
@@ -10,14 +11,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class FieldsTest {
-    private static Fields parse(String line) {
-        return Fields.parse("line", line.getBytes(StandardCharsets.ISO_8859_1));
+class MessagesTest {
+    private static JsonObject parse(String line) {
+        return Messages.parse("line", line.getBytes(StandardCharsets.ISO_8859_1));
     }
 
     @Test
     void aPriceKeepsItsDigits() {
-        assertThat(parse("{\"perHour\": 0.0100}\r").decimal("perHour"))
+        assertThat(parse("{\"perHour\": 0.0100}\r").decimalIfAny("perHour"))
                 .isEqualTo(new BigDecimal("0.0100"));
     }
 
