@@ -33,8 +33,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// Keeps untyped JSON at the edges of the operator's side. A class uses it if it depends on a JSON object or parser, or if it stores, accepts,
 /// fetches or inspects a map of untyped values. Building such a map for a command's output is allowed.
 class UntypedJsonArchitectureTest {
-    private static final List<Class<?>> UNTYPED =
-            List.of(JsonObject.class, JsonReader.class);
+    private static final List<Class<?>> UNTYPED = List.of(JsonObject.class, JsonReader.class);
 
     /// Packages and classes, one per line, grouped by the reason for the exception.
     private static List<String> allowed() throws IOException {

@@ -95,8 +95,7 @@ public final class EngineEvents implements AutoCloseable {
                     new EngineEvent(
                             actor.text("ID"),
                             event.text("Action"),
-                            Integer.parseInt(
-                                    actor.textOr("0", "Attributes", "exitCode"))));
+                            Integer.parseInt(actor.textOr("0", "Attributes", "exitCode"))));
         }
     }
 

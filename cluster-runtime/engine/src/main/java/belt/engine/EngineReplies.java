@@ -161,7 +161,7 @@ final class EngineReplies {
         int retries = (int) container.number("Config", "Healthcheck", "Retries");
         boolean failing =
                 health.numberOr(Long.MAX_VALUE, "FailingStreak")
-                                >= (retries > 0 ? retries : DEFAULT_HEALTH_RETRIES);
+                        >= (retries > 0 ? retries : DEFAULT_HEALTH_RETRIES);
         return status.equals("unhealthy") && container.flag("State", "Running") && !failing
                 ? ContainerState.HEALTH_UNKNOWN
                 : status;

@@ -155,7 +155,7 @@ record WorkerApi(ClusterNode node, SimulatedRuntime runtime) implements HttpConn
 
     private Response join(String body) throws IOException, InterruptedException {
         JsonObject request = JsonObject.parse(body);
- if (!request.has("RemoteAddrs") || !(request.find("JoinToken") instanceof String token)) {
+        if (!request.has("RemoteAddrs") || !(request.find("JoinToken") instanceof String token)) {
             return new Response(
                     400, "", Map.of("message", "the request has no token or no managers"));
         }

@@ -26,7 +26,8 @@ final class ConfigApi {
 
     /// Changes a config if nobody else has since it was read.
     void change(String name, long value) throws IOException, SimulationFailed {
-        if (!(http.send("GET", CONFIGS + "/" + name, "").find("Version", "Index") instanceof Long index)) {
+        if (!(http.send("GET", CONFIGS + "/" + name, "").find("Version", "Index")
+                instanceof Long index)) {
             throw new SimulationFailed(name + " has no version");
         }
         http.send("POST", CONFIGS + "/" + name + "/update?version=" + index, spec(name, value));
@@ -40,7 +41,9 @@ final class ConfigApi {
     Map<String, Long> all() throws IOException, SimulationFailed {
         var values = new HashMap<String, Long>();
         for (JsonObject config : http.list(CONFIGS)) {
-            values.put(config.text("Spec", "Name"), Long.valueOf(config.text("Spec", "Labels", "value")));
+            values.put(
+                    config.text("Spec", "Name"),
+                    Long.valueOf(config.text("Spec", "Labels", "value")));
         }
         return values;
     }

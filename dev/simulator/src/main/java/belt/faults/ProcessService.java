@@ -37,8 +37,9 @@ record ProcessService(int slots) {
     Set<String> wanted(UnixHttp http) throws IOException, SimulationFailed {
         String filters = "{\"service\":[\"" + NAME + "\"],\"desired-state\":[\"running\"]}";
         var ids = new HashSet<String>();
- http.list("/v1.45/tasks?filters=" + URLEncoder.encode(filters, StandardCharsets.UTF_8)).forEach(task -> ids.add(task.text("ID")));
- return ids;
+        http.list("/v1.45/tasks?filters=" + URLEncoder.encode(filters, StandardCharsets.UTF_8))
+                .forEach(task -> ids.add(task.text("ID")));
+        return ids;
     }
 
     /// The ids of the tasks that have a process, by slot.

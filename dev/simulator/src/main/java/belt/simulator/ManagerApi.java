@@ -135,7 +135,7 @@ public final class ManagerApi {
         String filters =
                 URLEncoder.encode("{\"id\":[\"" + service + "\"]}", StandardCharsets.UTF_8);
         List<JsonObject> services = http.list("/v1.45/services?status=true&filters=" + filters);
-        return  services.size() == 1
+        return services.size() == 1
                 ? services.getFirst().object("ServiceStatus").number("RunningTasks")
                 : -1;
     }
@@ -156,7 +156,6 @@ public final class ManagerApi {
 
     LogPosition log() throws IOException, SimulationFailed {
         JsonObject raft = http.send("GET", "/belt/v1/raft", "");
-        return new LogPosition(
-                raft.number("Applied"), raft.number("AppliedBytes"));
+        return new LogPosition(raft.number("Applied"), raft.number("AppliedBytes"));
     }
 }

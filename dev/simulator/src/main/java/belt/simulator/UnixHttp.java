@@ -23,12 +23,15 @@ public record UnixHttp(Path socket) {
             throws IOException, SimulationFailed {
         byte[] answer =
                 answer(method + " " + target, exchange(method, target, body, Integer.MAX_VALUE));
-        return answer.length > 0 && JsonObject.parseAny(answer) instanceof Map<?, ?> map ? JsonObject.of(map) : JsonObject.empty();
+        return answer.length > 0 && JsonObject.parseAny(answer) instanceof Map<?, ?> map
+                ? JsonObject.of(map)
+                : JsonObject.empty();
     }
 
     /// @throws SimulationFailed if the response is not 2xx
     public List<JsonObject> list(String target) throws IOException, SimulationFailed {
-        return JsonObject.parseList(answer("GET " + target, exchange("GET", target, "", Integer.MAX_VALUE)));
+        return JsonObject.parseList(
+                answer("GET " + target, exchange("GET", target, "", Integer.MAX_VALUE)));
     }
 
     String text(String target) throws IOException, SimulationFailed {

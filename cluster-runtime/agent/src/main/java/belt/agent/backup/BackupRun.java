@@ -1,5 +1,6 @@
 package belt.agent.backup;
 
+import belt.core.json.JsonObject;
 import belt.model.backup.BackupEvent;
 import belt.model.backup.BackupPlan;
 import belt.model.backup.SizeDrop;
@@ -86,7 +87,7 @@ record BackupRun(Restic restic, BackupPlan plan, Workloads workloads) {
         Programs.Result stats = restic.run("stats", "--json", "--no-lock", "--mode", "raw-data");
         long bytes =
                 stats.succeeded()
-                        ? Long.parseLong(JsonValue.parse(stats.out()).at("total_size").text())
+                        ? Long.parseLong(JsonObject.parse(stats.out()).plain("total_size"))
                         : Long.MAX_VALUE;
         int parts = Math.clamp(Math.ceilDiv(bytes, DATA_CHECK_BYTES), 1, MAX_PARTS);
         return (1 + ThreadLocalRandom.current().nextInt(parts)) + "/" + parts;

@@ -4,6 +4,8 @@ import belt.agent.volume.LocalVolumes;
 import belt.agent.volume.NodePath;
 import belt.core.Deadline;
 import belt.core.Durations;
+import belt.core.json.JsonObject;
+import belt.core.json.JsonReader;
 import belt.model.LocalVolume;
 import belt.model.ProjectMount;
 import belt.model.TaskId;
@@ -52,7 +54,9 @@ record DockerWorkloads(
             }
             return path;
         }
-        JsonValue volume = JsonValue.parse(docker("volume", "inspect", name)).elements().getFirst();
+        JsonObject volume =
+                JsonObject.objectsIn(JsonReader.parse(docker("volume", "inspect", name)))
+                        .getFirst();
         Optional<LocalVolume> local =
                 volumes.list().volumes().stream()
                         .filter(each -> each.name().equals(name))
@@ -67,9 +71,9 @@ record DockerWorkloads(
                             + "; see: belt volume ls");
         }
         boolean mountedOnDemand =
-                !volume.at("Driver").text().equals("local")
-                        || !volume.at("Options").at("device").text().isEmpty();
-        String path = volume.at("Mountpoint").text();
+                !volume.text("Driver").equals("local")
+                        || !volume.text("Options", "device").isEmpty();
+        String path = volume.text("Mountpoint");
         if (path.isEmpty()
                 || (mountedOnDemand && docker("ps", "-q", "-f", "volume=" + name).isBlank())) {
             throw new BackupFailure(
@@ -224,12 +228,12 @@ record DockerWorkloads(
                                                     Stream.of("docker", "container", "inspect"),
                                                     batch.stream())
                                             .toList());
-            for (JsonValue each :
-                    JsonValue.parse(
+            for (JsonObject each :
+                    JsonObject.objectsIn(
+                            JsonReader.parse(
                                     result.err().contains("No such container")
                                             ? result.out()
-                                            : result.require("docker inspect"))
-                            .elements()) {
+                                            : result.require("docker inspect")))) {
                 var container = new InspectedContainer(each);
                 if (!container.mountsOf(name).isEmpty()) {
                     users.add(container);

@@ -1,5 +1,6 @@
 package belt.agent.backup;
 
+import belt.core.json.JsonObject;
 import belt.engine.NewContainer;
 import belt.model.ContainerSpec;
 import belt.model.Healthcheck;
@@ -33,15 +34,15 @@ record DrillContainer(InspectedContainer original, List<Copy> copies) {
     record Copy(Path live, Path restored) {}
 
     static boolean hasHealthCheck(InspectedContainer container) {
-        return texts(container.json().at("Config").at("Healthcheck").at("Test")).size() > 1;
+        return container.json().texts("Config", "Healthcheck", "Test").size() > 1;
     }
 
     NewContainer plan(String name) throws IOException {
-        JsonValue config = original.json().at("Config");
-        JsonValue host = original.json().at("HostConfig");
+        JsonObject config = original.json().object("Config");
+        JsonObject host = original.json().object("HostConfig");
         var mounts = new ArrayList<Mount>();
         var relabel = new HashMap<String, String>();
-        for (JsonValue mount : original.json().at("Mounts").elements()) {
+        for (JsonObject mount : original.json().objects("Mounts")) {
             replace(mount).ifPresent(mounts::add);
         }
         mounts.stream()
@@ -54,39 +55,38 @@ record DrillContainer(InspectedContainer original, List<Copy> copies) {
         // The drill's own time limit replaces the start period and the retries.
         Healthcheck check =
                 Healthcheck.INHERITED
-                        .withTest(texts(config.at("Healthcheck").at("Test")))
-                        .withTimeout(
-                                Duration.ofNanos(number(config.at("Healthcheck").at("Timeout"))))
+                        .withTest(config.texts("Healthcheck", "Test"))
+                        .withTimeout(Duration.ofNanos(config.number("Healthcheck", "Timeout")))
                         .withInterval(Duration.ofSeconds(1));
-        List<String> entrypoint = texts(config.at("Entrypoint"));
+        List<String> entrypoint = config.texts("Entrypoint");
         ContainerSpec spec =
                 ContainerSpec.builder()
-                        .image(original.json().at("Image").text())
+                        .image(original.json().text("Image"))
                         .command(entrypoint.isEmpty() ? List.of("") : entrypoint)
-                        .args(texts(config.at("Cmd")))
-                        .env(texts(config.at("Env")))
-                        .user(config.at("User").text())
-                        .groups(texts(host.at("GroupAdd")))
-                        .dir(config.at("WorkingDir").text())
-                        .hostname(config.at("Hostname").text())
-                        .hosts(List.of("127.0.0.1 " + config.at("Hostname").text()))
-                        .tty(isTrue(config.at("Tty")))
-                        .openStdin(isTrue(config.at("OpenStdin")))
-                        .init(isTrue(host.at("Init")))
+                        .args(config.texts("Cmd"))
+                        .env(config.texts("Env"))
+                        .user(config.text("User"))
+                        .groups(host.texts("GroupAdd"))
+                        .dir(config.text("WorkingDir"))
+                        .hostname(config.text("Hostname"))
+                        .hosts(List.of("127.0.0.1 " + config.text("Hostname")))
+                        .tty(config.flag("Tty"))
+                        .openStdin(config.flag("OpenStdin"))
+                        .init(host.flag("Init"))
                         .capabilityAdd(
-                                texts(host.at("CapAdd")).stream()
+                                host.texts("CapAdd").stream()
                                         .filter(each -> each.matches(HARMLESS))
                                         .toList())
                         .ulimits(
-                                host.at("Ulimits").elements().stream()
+                                host.objects("Ulimits").stream()
                                         .map(each ->
-                                                each.at("Name").text()
+                                                each.text("Name")
                                                         + "="
-                                                        + number(each.at("Soft"))
+                                                        + each.number("Soft")
                                                         + ":"
-                                                        + number(each.at("Hard")))
+                                                        + each.number("Hard"))
                                         .toList())
-                        .ociRuntime(host.at("Runtime").text())
+                        .ociRuntime(host.text("Runtime"))
                         .oomScoreAdj(KILL_FIRST)
                         .healthcheck(check)
                         .mounts(mounts)
@@ -97,9 +97,9 @@ record DrillContainer(InspectedContainer original, List<Copy> copies) {
                 spec,
                 Map.of(),
                 new Resources(
-                        number(host.at("NanoCpus")),
-                        number(host.at("Memory")),
-                        number(host.at("PidsLimit")),
+                        host.number("NanoCpus"),
+                        host.number("Memory"),
+                        host.number("PidsLimit"),
                         List.of()),
                 new LogDriver("local", Map.of()),
                 List.of(),
@@ -139,9 +139,9 @@ record DrillContainer(InspectedContainer original, List<Copy> copies) {
         return Path.of(mount.source()).startsWith(copy.restored());
     }
 
-    private Optional<Mount> replace(JsonValue mount) throws IOException {
-        String target = mount.at("Destination").text();
-        String type = mount.at("Type").text();
+    private Optional<Mount> replace(JsonObject mount) throws IOException {
+        String target = mount.text("Destination");
+        String type = mount.text("Type");
         if (ENGINE_FILES.contains(target)
                 || (target.startsWith("/dev/") && !type.equals("tmpfs"))) {
             return Optional.empty();
@@ -149,8 +149,8 @@ record DrillContainer(InspectedContainer original, List<Copy> copies) {
         if (type.equals("tmpfs")) {
             return Optional.of(Mount.of(type, "", target, false));
         }
-        Path source = Path.of(mount.at("Source").text()).resolve(original.subpath(target));
-        boolean writable = isTrue(mount.at("RW"));
+        Path source = Path.of(mount.text("Source")).resolve(original.subpath(target));
+        boolean writable = mount.flag("RW");
         if (!source.isAbsolute() || Files.notExists(source)) {
             return Optional.empty();
         }
@@ -167,10 +167,9 @@ record DrillContainer(InspectedContainer original, List<Copy> copies) {
             }
         }
         if (type.equals("volume")) {
-            boolean files =
-                    !writable || mount.at("Name").text().contains(ProjectMount.VOLUME_INFIX);
+            boolean files = !writable || mount.text("Name").contains(ProjectMount.VOLUME_INFIX);
             // A container can replace a subpath with a link to anywhere on the node.
-            if (!files || !real.startsWith(Path.of(mount.at("Source").text()).toRealPath())) {
+            if (!files || !real.startsWith(Path.of(mount.text("Source")).toRealPath())) {
                 return Optional.of(Mount.of(type, "", target, false));
             }
         }
@@ -180,17 +179,5 @@ record DrillContainer(InspectedContainer original, List<Copy> copies) {
         return plain
                 ? Optional.of(Mount.of("bind", real.toString(), target, true))
                 : Optional.empty();
-    }
-
-    private static List<String> texts(JsonValue list) {
-        return list.elements().stream().map(JsonValue::text).toList();
-    }
-
-    private static boolean isTrue(JsonValue value) {
-        return value.text().equals("true");
-    }
-
-    private static long number(JsonValue value) {
-        return value.text().isEmpty() ? 0 : Long.parseLong(value.text());
     }
 }

@@ -1,6 +1,7 @@
 package belt.agent.backup;
 
 import belt.agent.volume.NodePath;
+import belt.core.json.JsonObject;
 import belt.model.Mount;
 import belt.model.ProjectMount;
 import belt.model.VolumeMarker;
@@ -13,39 +14,38 @@ import java.util.List;
 import java.util.Optional;
 
 /// A container in the output of `docker inspect`.
-record InspectedContainer(JsonValue json) {
+record InspectedContainer(JsonObject json) {
     String id() {
-        return json.at("Id").text();
+        return json.text("Id");
     }
 
     boolean isStarting() {
-        return json.at("State").at("Health").at("Status").text().equals("starting");
+        return json.text("State", "Health", "Status").equals("starting");
     }
 
     /// Also true while it is paused.
     boolean isRunning() {
-        return json.at("State").at("Running").text().equals("true");
+        return json.flag("State", "Running");
     }
 
     Instant lastRunning() {
-        return isRunning() ? Instant.MAX : json.at("State").at("FinishedAt").time();
+        return isRunning() ? Instant.MAX : json.time("State", "FinishedAt");
     }
 
-    static boolean isWritable(JsonValue mount) {
-        return mount.at("RW").text().equals("true")
-                || VolumeMarker.marksWriter(mount.at("Destination").text());
+    static boolean isWritable(JsonObject mount) {
+        return mount.flag("RW") || VolumeMarker.marksWriter(mount.text("Destination"));
     }
 
     /// The mounts of a volume, or those that overlap a node path.
-    List<JsonValue> mountsOf(String volume) throws IOException {
-        var found = new ArrayList<JsonValue>();
-        for (JsonValue mount : json.at("Mounts").elements()) {
-            String source = mount.at("Source").text();
+    List<JsonObject> mountsOf(String volume) throws IOException {
+        var found = new ArrayList<JsonObject>();
+        for (JsonObject mount : json.objects("Mounts")) {
+            String source = mount.text("Source");
             if (ProjectMount.isNodePath(volume)
                     ? isBind(mount)
                             && !Mount.isSystemPath(source)
                             && NodePath.of(volume).overlaps(Path.of(source))
-                    : mount.at("Name").text().equals(volume)) {
+                    : mount.text("Name").equals(volume)) {
                 found.add(mount);
             }
         }
@@ -55,12 +55,12 @@ record InspectedContainer(JsonValue json) {
     /// @param data where the volume is on the node
     List<Workloads.FileMount> fileMounts(String volume, Path data) throws IOException {
         var found = new ArrayList<Workloads.FileMount>();
-        for (JsonValue mount : json.at("Mounts").elements()) {
-            if (isWritable(mount) && (isBind(mount) || mount.at("Name").text().equals(volume))) {
-                String target = mount.at("Destination").text();
+        for (JsonObject mount : json.objects("Mounts")) {
+            if (isWritable(mount) && (isBind(mount) || mount.text("Name").equals(volume))) {
+                String target = mount.text("Destination");
                 Path file =
                         isBind(mount)
-                                ? Path.of(mount.at("Source").text())
+                                ? Path.of(mount.text("Source"))
                                 : data.resolve(subpath(target));
                 if (Files.isRegularFile(file)) {
                     locate(file.toRealPath(), data)
@@ -82,15 +82,14 @@ record InspectedContainer(JsonValue json) {
         return Optional.empty();
     }
 
-    private static boolean isBind(JsonValue mount) {
-        return mount.at("Type").text().equals("bind");
+    private static boolean isBind(JsonObject mount) {
+        return mount.text("Type").equals("bind");
     }
 
     String subpath(String target) {
-        return json.at("HostConfig").at("Mounts").elements().stream()
-                .filter(mount ->
-                        Path.of(mount.at("Target").text()).normalize().equals(Path.of(target)))
-                .map(mount -> mount.at("VolumeOptions").at("Subpath").text())
+        return json.objects("HostConfig", "Mounts").stream()
+                .filter(mount -> Path.of(mount.text("Target")).normalize().equals(Path.of(target)))
+                .map(mount -> mount.text("VolumeOptions", "Subpath"))
                 .findFirst()
                 .orElse("");
     }

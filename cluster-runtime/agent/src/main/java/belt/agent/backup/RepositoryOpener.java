@@ -3,6 +3,7 @@ package belt.agent.backup;
 import belt.core.AtomicFile;
 import belt.core.Bytes;
 import belt.core.RandomId;
+import belt.core.json.JsonObject;
 import belt.model.backup.BackupEvent;
 import belt.model.backup.BackupPlan;
 import java.io.IOException;
@@ -50,8 +51,7 @@ record RepositoryOpener(Restic restic) {
                             + " was used before and is now missing or unreachable from this node"
                             + remedy);
         }
-        String id =
-                JsonValue.parse(config.require("opening repository " + location())).at("id").text();
+        String id = JsonObject.parse(config.require("opening repository " + location())).text("id");
         String expected = plan.status().repositoryId();
         if (!acceptNew && !expected.isEmpty() && !expected.equals(id)) {
             throw new BackupFailure(

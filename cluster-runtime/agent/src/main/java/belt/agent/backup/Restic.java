@@ -1,6 +1,7 @@
 package belt.agent.backup;
 
 import belt.core.Deadline;
+import belt.core.json.JsonObject;
 import belt.model.setting.BackupSettings;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -160,8 +161,8 @@ record Restic(
             Programs.Result result =
                     within(Duration.ofSeconds(20)).run("cat", "lock", id, "--no-lock", "-q");
             if (result.succeeded()) {
-                JsonValue lock = JsonValue.parse(result.out());
-                locks.add(new Lock(lock.at("hostname").text(), lock.at("time").time()));
+                JsonObject lock = JsonObject.parse(result.out());
+                locks.add(new Lock(lock.text("hostname"), lock.time("time")));
             }
         }
         return locks;

@@ -1,5 +1,6 @@
 package belt.agent.backup;
 
+import belt.core.json.JsonObject;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -32,22 +33,22 @@ final class ResticFormat {
 
     /// @param masterKey the output of `restic cat masterkey`
     /// @return a nonce, the text under AES-256-CTR, and the Poly1305-AES code of that ciphertext
-    static byte[] encrypt(String text, JsonValue masterKey) {
+    static byte[] encrypt(String text, JsonObject masterKey) {
         var nonce = new byte[BLOCK_BYTES];
         new SecureRandom().nextBytes(nonce);
-        JsonValue mac = masterKey.at("mac");
+        JsonObject mac = masterKey.object("mac");
         byte[] encrypted =
-                aesCtr(masterKey.at("encrypt"), nonce, text.getBytes(StandardCharsets.UTF_8));
+                aesCtr(masterKey.text("encrypt"), nonce, text.getBytes(StandardCharsets.UTF_8));
         // The first block of the key stream is the encrypted nonce.
-        byte[] pad = aesCtr(mac.at("k"), nonce, new byte[BLOCK_BYTES]);
+        byte[] pad = aesCtr(mac.text("k"), nonce, new byte[BLOCK_BYTES]);
         return ByteBuffer.allocate(encrypted.length + 2 * BLOCK_BYTES)
                 .put(nonce)
                 .put(encrypted)
-                .put(poly1305(encrypted, bytes(mac.at("r")), pad))
+                .put(poly1305(encrypted, bytes(mac.text("r")), pad))
                 .array();
     }
 
-    private static byte[] aesCtr(JsonValue key, byte[] nonce, byte[] input) {
+    private static byte[] aesCtr(String key, byte[] nonce, byte[] input) {
         try {
             Cipher cipher = Cipher.getInstance("AES/CTR/NoPadding");
             cipher.init(
@@ -85,7 +86,7 @@ final class ResticFormat {
         return new BigInteger(1, reversed);
     }
 
-    private static byte[] bytes(JsonValue base64) {
-        return Base64.getDecoder().decode(base64.text());
+    private static byte[] bytes(String base64) {
+        return Base64.getDecoder().decode(base64);
     }
 }

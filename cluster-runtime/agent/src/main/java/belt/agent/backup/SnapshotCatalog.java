@@ -1,5 +1,6 @@
 package belt.agent.backup;
 
+import belt.core.json.JsonObject;
 import belt.model.backup.BackupPlan;
 import belt.model.backup.BackupScope;
 import belt.model.backup.VolumeSnapshot;
@@ -106,7 +107,7 @@ record SnapshotCatalog(List<VolumeSnapshot> snapshots, Map<String, String> commi
                         captures.add(each.capture());
                     }
                 };
-        JsonValue.forEachObject(
+        forEachEntry(
                 file,
                 entry ->
                         snapshots(entry, complete)
@@ -116,24 +117,35 @@ record SnapshotCatalog(List<VolumeSnapshot> snapshots, Map<String, String> commi
 
         var snapshots = new ArrayList<VolumeSnapshot>();
         var commits = new HashMap<String, String>();
-        JsonValue.forEachObject(
+        forEachEntry(
                 file,
                 entry -> {
                     snapshots(entry, complete)
                             .filter(each -> captures.contains(each.capture()))
                             .forEach(snapshots::add);
                     if (captures.contains(tag(entry, "commit"))) {
-                        commits.put(tag(entry, "commit"), entry.at("id").text());
+                        commits.put(tag(entry, "commit"), entry.text("id"));
                     }
                 });
         snapshots.sort(Comparator.comparing(VolumeSnapshot::time));
         return new SnapshotCatalog(snapshots, commits);
     }
 
+    private static void forEachEntry(Path file, Consumer<JsonObject> action) throws IOException {
+        try (var in = Files.newInputStream(file)) {
+            try {
+                JsonObject.forEach(in, action);
+            } catch (IOException e) {
+                throw new BackupFailure(
+                        "cannot read " + file + ", the disk may be full: " + e.getMessage());
+            }
+        }
+    }
+
     /// The captures that have as many snapshots as their commit states.
     private static Set<String> completeCaptures(Path file) throws IOException {
         var missing = new HashMap<String, Long>();
-        JsonValue.forEachObject(
+        forEachEntry(
                 file,
                 entry -> {
                     String committed = tag(entry, "commit");
@@ -147,16 +159,15 @@ record SnapshotCatalog(List<VolumeSnapshot> snapshots, Map<String, String> commi
         return missing.keySet();
     }
 
-    private static Stream<VolumeSnapshot> snapshots(JsonValue entry, Set<String> complete) {
-        if (!entry.at("hostname").text().equals(HOST)) {
+    private static Stream<VolumeSnapshot> snapshots(JsonObject entry, Set<String> complete) {
+        if (!entry.text("hostname").equals(HOST)) {
             return Stream.empty();
         }
-        String id = entry.at("id").text();
-        Instant time = entry.at("time").time();
+        String id = entry.text("id");
+        Instant time = entry.time("time");
         String capture = tag(entry, "capture");
         if (capture.isEmpty()) {
-            return entry.at("tags").elements().stream()
-                    .map(JsonValue::text)
+            return entry.texts("tags").stream()
                     .map(volume ->
                             new VolumeSnapshot(
                                     id,
@@ -196,17 +207,16 @@ record SnapshotCatalog(List<VolumeSnapshot> snapshots, Map<String, String> commi
                                                 tag(entry, "own-disk").equals("true"))));
     }
 
-    private static String tag(JsonValue entry, String name) {
+    private static String tag(JsonObject entry, String name) {
         String prefix = "belt." + name + "=";
-        return entry.at("tags").elements().stream()
-                .map(JsonValue::text)
+        return entry.texts("tags").stream()
                 .filter(tag -> tag.startsWith(prefix))
                 .map(tag -> tag.substring(prefix.length()))
                 .findFirst()
                 .orElse("");
     }
 
-    private static long number(JsonValue entry, String name) {
+    private static long number(JsonObject entry, String name) {
         String text = tag(entry, name);
         return text.matches("\\d{1,18}") ? Long.parseLong(text) : -1;
     }

@@ -1,6 +1,7 @@
 package belt.agent.backup;
 
 import belt.agent.bind.Shipped;
+import belt.core.json.JsonObject;
 import belt.model.ProjectMount;
 import belt.model.backup.VolumeSnapshot;
 import java.io.IOException;
@@ -89,10 +90,9 @@ record SnapshotDownload(Restic restic) {
             return sparse ? snapshot.diskBytes() : Math.max(snapshot.bytes(), snapshot.diskBytes());
         }
         return Long.parseLong(
-                JsonValue.parse(
+                JsonObject.parse(
                                 restic.run("stats", "--json", "--no-lock", snapshot.id())
                                         .require("reading the size of the snapshot"))
-                        .at("total_size")
-                        .text());
+                        .plain("total_size"));
     }
 }

@@ -1,5 +1,6 @@
 package belt.agent.backup;
 
+import belt.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -26,7 +27,7 @@ record SpoolRepository(Restic real, Path directory) {
         Files.write(
                 directory.resolve("config"),
                 ResticFormat.encrypt(
-                        config, JsonValue.parse(read(real, List.of("cat", "masterkey")))));
+                        config, JsonObject.parse(read(real, List.of("cat", "masterkey")))));
         for (String id : read(real, List.of("list", "keys")).lines().toList()) {
             byte[] key = read(real, List.of("cat", "key", id)).getBytes(StandardCharsets.UTF_8);
             Files.write(directory.resolve("keys").resolve(ResticFormat.nameOf(key)), key);
@@ -39,7 +40,7 @@ record SpoolRepository(Restic real, Path directory) {
             walk.addAll(parents);
             requireOutput(real, walk);
         }
-        Path cache = real.cache().resolve(JsonValue.parse(config).at("id").text());
+        Path cache = real.cache().resolve(JsonObject.parse(config).text("id"));
         for (String part : List.of("data", "index", "snapshots")) {
             try (Stream<Path> files =
                     Files.find(cache.resolve(part), 2, (_, file) -> file.isRegularFile())) {

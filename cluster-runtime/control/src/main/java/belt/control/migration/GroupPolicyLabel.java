@@ -1,5 +1,7 @@
 package belt.control.migration;
 
+import belt.core.Durations;
+import belt.core.json.JsonObject;
 import belt.model.state.GroupPolicy;
 import java.util.List;
 import java.util.Locale;
@@ -20,8 +22,8 @@ final class GroupPolicyLabel extends LabelForm<GroupPolicy> {
 
     @Override
     GroupPolicy parse(String text) {
-        LabelJson json = LabelJson.parse(text);
-        LabelJson settings = json.object("autoscale");
+        JsonObject json = parseObject(text);
+        JsonObject settings = json.object("autoscale");
         List<GroupPolicy.MachineGroup> groups =
                 json.objects("machines").stream().map(GroupPolicyLabel::parseGroup).toList();
         if (!settings.names().contains("budget")
@@ -32,25 +34,25 @@ final class GroupPolicyLabel extends LabelForm<GroupPolicy> {
         return new GroupPolicy(
                 groups,
                 GroupPolicy.Controller.valueOf(
-                        settings.text("controller", "foreground").toUpperCase(Locale.ROOT)),
-                settings.text("budget", defaults.budget()),
-                settings.number("replacements", defaults.replacements()),
-                settings.duration("down", defaults.down()),
-                settings.duration("idle", defaults.idle()));
+                        settings.textOr("foreground", "controller").toUpperCase(Locale.ROOT)),
+                settings.textOr(defaults.budget(), "budget"),
+                Math.toIntExact(settings.numberOr(defaults.replacements(), "replacements")),
+                settings.has("down") ? Durations.parse(settings.text("down")) : defaults.down(),
+                settings.has("idle") ? Durations.parse(settings.text("idle")) : defaults.idle());
     }
 
-    private static GroupPolicy.MachineGroup parseGroup(LabelJson json) {
-        String pattern = json.text("name", "");
+    private static GroupPolicy.MachineGroup parseGroup(JsonObject json) {
+        String pattern = json.text("name");
         return new GroupPolicy.MachineGroup(
                 pattern,
-                json.number("min", 0),
-                json.number("max", -1),
-                json.text("provider", "local"),
-                json.text("size", "1gb"),
-                json.text("region", ""),
-                json.text("image", ""),
-                json.text("os", ""),
-                json.flag("engine", true),
+                Math.toIntExact(json.number("min")),
+                Math.toIntExact(json.numberOr(-1, "max")),
+                json.textOr("local", "provider"),
+                json.textOr("1gb", "size"),
+                json.text("region"),
+                json.text("image"),
+                json.text("os"),
+                !json.has("engine") || json.flag("engine"),
                 json.textMap("labels"),
                 json.textMap("options"));
     }

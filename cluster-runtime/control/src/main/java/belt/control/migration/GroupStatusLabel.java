@@ -1,5 +1,6 @@
 package belt.control.migration;
 
+import belt.core.json.JsonObject;
 import belt.model.state.GroupAction;
 import belt.model.state.GroupStatus;
 import java.time.Instant;
@@ -26,11 +27,11 @@ final class GroupStatusLabel extends LabelForm<GroupStatus> {
 
     @Override
     GroupStatus parse(String text) {
-        LabelJson json = LabelJson.parse(text);
-        LabelJson held = json.object("held");
-        LabelJson failures = json.object("failures");
+        JsonObject json = parseObject(text);
+        JsonObject held = json.object("held");
+        JsonObject failures = json.object("failures");
         return new GroupStatus(
-                json.epochSeconds("seen"),
+                Instant.ofEpochSecond(json.number("seen")),
                 json.textMap("doing"),
                 held.names().stream()
                         .collect(
@@ -60,16 +61,16 @@ final class GroupStatusLabel extends LabelForm<GroupStatus> {
     }
 
     private static GroupStatus.Failure parseFailure(
-            String group, GroupAction action, LabelJson json) {
-        String cause = json.text("cause", "");
+            String group, GroupAction action, JsonObject json) {
+        String cause = json.text("cause");
         Matcher code = CODE.matcher(cause);
         return new GroupStatus.Failure(
                 group,
                 action,
                 cause,
                 code.find() ? code.group(1) : "",
-                json.number("attempts", 0),
-                json.number("paid", 0),
-                json.epochSeconds("retry"));
+                Math.toIntExact(json.number("attempts")),
+                Math.toIntExact(json.number("paid")),
+                Instant.ofEpochSecond(json.number("retry")));
     }
 }

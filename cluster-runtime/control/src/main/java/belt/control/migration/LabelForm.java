@@ -1,10 +1,12 @@
 package belt.control.migration;
 
 import belt.core.BeltException;
+import belt.core.json.JsonObject;
 import belt.core.json.JsonReader;
 import belt.model.ResourceType;
 import belt.model.StoredResource;
 import java.time.DateTimeException;
+import java.util.Map;
 import java.util.Optional;
 
 /// Reads one kind of resource from labels of the cluster.
@@ -31,5 +33,18 @@ abstract class LabelForm<T extends Record> {
                 | BeltException.InvalidInput _) {
             return Optional.empty();
         }
+    }
+
+    /// The JSON object in a label. A member of the wrong type causes an {@link IllegalArgumentException}.
+    static JsonObject parseObject(String text) {
+        if (!(JsonReader.parse(text) instanceof Map<?, ?> members)) {
+            throw new IllegalArgumentException("expected an object");
+        }
+        return JsonObject.of(
+                members,
+                (place, _, _) -> {
+                    throw new IllegalArgumentException(place + " has the wrong type");
+                },
+                "");
     }
 }

@@ -1,5 +1,6 @@
 package belt.control.migration;
 
+import belt.core.json.JsonObject;
 import belt.model.state.OperationRecord;
 import java.time.Instant;
 import java.util.Optional;
@@ -24,16 +25,16 @@ final class OperationLabel extends LabelForm<OperationRecord> {
 
     @Override
     OperationRecord parse(String text) {
-        LabelJson json = LabelJson.parse(text);
+        JsonObject json = parseObject(text);
         return new OperationRecord(
                 Stream.of(OperationRecord.State.values())
-                        .filter(state -> state.word().equals(json.text("state", "")))
+                        .filter(state -> state.word().equals(json.text("state")))
                         .findFirst()
                         .orElse(OperationRecord.State.INTERRUPTED),
-                json.text("who", ""),
-                json.text("command", ""),
-                Instant.parse(json.text("began", "")),
-                Instant.parse(json.text("seen", "")),
-                json.text("progress", ""));
+                json.text("who"),
+                json.text("command"),
+                Instant.parse(json.text("began")),
+                Instant.parse(json.text("seen")),
+                json.text("progress"));
     }
 }

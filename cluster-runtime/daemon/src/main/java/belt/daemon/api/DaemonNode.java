@@ -274,30 +274,23 @@ public final class DaemonNode implements LocalNode {
         node.manager()
                 .ifPresent(activeRole -> {
                     RaftStatus status = activeRole.raft().status();
-                    members.put(
-                            "Role",
-                            status.role().name().toLowerCase(java.util.Locale.ROOT));
-                    members.put(
-                            "Leader",
-                            status.leader() == null ? "" : status.leader().value());
+                    members.put("Role", status.role().name().toLowerCase(java.util.Locale.ROOT));
+                    members.put("Leader", status.leader() == null ? "" : status.leader().value());
                     members.put("Term", status.position().term());
                     members.put("Committed", status.position().committed());
                     members.put("Applied", status.position().applied());
                     members.put("AppliedBytes", status.position().appliedBytes());
                     members.put("DiskBytes", status.position().diskBytes());
-                    members.put(
-                            "Peers",
-                            status.peers().stream().map(DaemonNode::peer).toList());
+                    members.put("Peers", status.peers().stream().map(DaemonNode::peer).toList());
                 });
         return JsonObject.of(members);
     }
 
     private static Map<String, Object> peer(RaftStatus.Peer peer) {
-        return 
-                Map.of(
-                        "ID", peer.id().value(),
-                        "Addr", peer.address(),
-                        "Reachable", peer.reachable());
+        return Map.of(
+                "ID", peer.id().value(),
+                "Addr", peer.address(),
+                "Reachable", peer.reachable());
     }
 
     @Override

@@ -37,8 +37,7 @@ public final class JsonBodies {
                 default -> throw ApiError.badRequest("invalid JSON: expected an object");
             };
         } catch (IOException e) {
-            throw ApiError.badRequest(
-                    "invalid JSON: " + e.getMessage());
+            throw ApiError.badRequest("invalid JSON: " + e.getMessage());
         }
     }
 

@@ -182,7 +182,9 @@ public final class Engine {
 
     /// Like {@link #get}, but empty if there is no engine, or its response is an error.
     public Optional<JsonObject> find(String target) {
-        return findValue(target).map(value -> value instanceof Map<?, ?> map ? JsonObject.of(map) : JsonObject.empty());
+        return findValue(target)
+                .map(value ->
+                        value instanceof Map<?, ?> map ? JsonObject.of(map) : JsonObject.empty());
     }
 
     /// Like {@link #find}, for a list.

@@ -33,7 +33,9 @@ record FurtherNetworks(Map<String, JsonObject> endpoints) {
         String mode = create.text("HostConfig", "NetworkMode");
         String first = mode.isEmpty() || mode.equals("default") ? names.getFirst() : mode;
         var further = new LinkedHashMap<String, JsonObject>();
-        names.stream().filter(name -> !name.equals(first)).forEach(name -> further.put(name, endpoints.object(name)));
+        names.stream()
+                .filter(name -> !name.equals(first))
+                .forEach(name -> further.put(name, endpoints.object(name)));
         create.put(endpoints.retain(first), "NetworkingConfig", "EndpointsConfig");
         return new FurtherNetworks(further);
     }
@@ -59,7 +61,8 @@ record FurtherNetworks(Map<String, JsonObject> endpoints) {
                         engine.ask(
                                 "POST",
                                 "/v" + version + "/networks/" + encode(network) + "/connect",
-                                ByteBuffer.wrap(JsonBodies.document(connect(id, network.getValue()))));
+                                ByteBuffer.wrap(
+                                        JsonBodies.document(connect(id, network.getValue()))));
                 if (answered.status() >= 400) {
                     return answered;
                 }

@@ -24,7 +24,8 @@ final class NewerEngineQuery {
             return exchange.rawQuery();
         }
         String text = exchange.query().text("filters");
-        if (!(JsonObject.parseAny((text.isEmpty() ? "{}" : text).getBytes(StandardCharsets.UTF_8)) instanceof Map<?, ?> filters)) {
+        if (!(JsonObject.parseAny((text.isEmpty() ? "{}" : text).getBytes(StandardCharsets.UTF_8))
+                instanceof Map<?, ?> filters)) {
             return exchange.rawQuery(); // the engine reports the error more precisely
         }
         String all = JsonObject.of(filters).put(List.of("true"), "all").toString();

@@ -122,10 +122,7 @@ final class OlderEngine {
         }
         refuseUnknown(path, body, engine);
         for (JsonObject endpoint : networks.endpoints().values()) {
-            refuseUnknown(
-                    "/networks/x/connect",
-                    FurtherNetworks.connect("", endpoint),
-                    engine);
+            refuseUnknown("/networks/x/connect", FurtherNetworks.connect("", endpoint), engine);
         }
         return new Body(ByteBuffer.wrap(changed ? JsonBodies.document(body) : sent), networks);
     }
@@ -162,7 +159,9 @@ final class OlderEngine {
         }
         return value instanceof Map<?, ?> members
                 && members.entrySet().stream()
-                        .filter(each -> first.equals("*") || first.equalsIgnoreCase(String.valueOf(each.getKey())))
+                        .filter(each ->
+                                first.equals("*")
+                                        || first.equalsIgnoreCase(String.valueOf(each.getKey())))
                         .anyMatch(each -> says(each.getValue(), rest));
     }
 
@@ -174,13 +173,13 @@ final class OlderEngine {
         if (address.isEmpty()) {
             return false;
         }
-        body.remove("NetworkingConfig", "EndpointsConfig", names.getFirst(), "MacAddress").put(address, "MacAddress");
+        body.remove("NetworkingConfig", "EndpointsConfig", names.getFirst(), "MacAddress")
+                .put(address, "MacAddress");
         return true;
     }
 
     private static boolean translateNetwork(JsonObject body, ApiVersion engine) {
-        if (engine.before(48)
-                && Boolean.FALSE.equals(body.find("EnableIPv4"))) {
+        if (engine.before(48) && Boolean.FALSE.equals(body.find("EnableIPv4"))) {
             throw unknown(engine, 48, "networks without IPv4");
         }
         if (!engine.before(44)) {

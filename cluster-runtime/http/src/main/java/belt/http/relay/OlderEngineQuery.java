@@ -32,8 +32,11 @@ final class OlderEngineQuery {
     /// the engine cannot distinguish them.
     private static String volumesPrune(Exchange exchange, ApiVersion engine) throws IOException {
         String text = exchange.query().text("filters");
-        JsonObject filters = JsonBodies.findObject(text.getBytes(StandardCharsets.UTF_8)).orElseGet(JsonObject::empty);
-        if (filters.object("all").names().stream().noneMatch(OlderEngineQuery::isTrue) && filters.texts("all").stream().noneMatch(OlderEngineQuery::isTrue)) {
+        JsonObject filters =
+                JsonBodies.findObject(text.getBytes(StandardCharsets.UTF_8))
+                        .orElseGet(JsonObject::empty);
+        if (filters.object("all").names().stream().noneMatch(OlderEngineQuery::isTrue)
+                && filters.texts("all").stream().noneMatch(OlderEngineQuery::isTrue)) {
             throw ApiError.badRequest(
                     "the engine of this node uses API "
                             + engine

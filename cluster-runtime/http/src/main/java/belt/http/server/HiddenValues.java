@@ -54,7 +54,8 @@ final class HiddenValues {
 
     private void collect(String name, @Nullable Object value) {
         switch (value) {
-            case Map<?, ?> members -> members.forEach((key, each) -> collect(String.valueOf(key), each));
+            case Map<?, ?> members ->
+                    members.forEach((key, each) -> collect(String.valueOf(key), each));
             case List<?> elements -> elements.forEach(each -> collect(name, each));
             case String text when name.equals("Env") -> {
                 String[] pair = text.split("=", 2);
@@ -72,14 +73,14 @@ final class HiddenValues {
         return switch (value) {
             case Map<?, ?> members ->
                     changeMembers(value, (key, each) -> member(name, members, key, each));
-            case List<?> elements ->
-                    elements.stream().map(each -> clean(name, each)).toList();
+            case List<?> elements -> elements.stream().map(each -> clean(name, each)).toList();
             case null, default -> value;
         };
     }
 
     /// @param parent the name of the object that has the member
-    private @Nullable Object member(String parent, Map<?, ?> siblings, String name, @Nullable Object value) {
+    private @Nullable Object member(
+            String parent, Map<?, ?> siblings, String name, @Nullable Object value) {
         return switch (name) {
             case "Env" -> changeTexts(value, text -> text.replaceFirst("(?s)=.+", "=" + HIDDEN));
             case "Test" -> changeTexts(value, text -> TEST_FORMS.contains(text) ? text : HIDDEN);
@@ -160,7 +161,8 @@ final class HiddenValues {
         return start.equals(command) ? command : start + " …";
     }
 
-    private static @Nullable Object changeMembers(@Nullable Object value, BiFunction<String, @Nullable Object, @Nullable Object> change) {
+    private static @Nullable Object changeMembers(
+            @Nullable Object value, BiFunction<String, @Nullable Object, @Nullable Object> change) {
         if (!(value instanceof Map<?, ?> members)) {
             return changeTexts(value, _ -> HIDDEN);
         }
@@ -170,10 +172,10 @@ final class HiddenValues {
     }
 
     /// Changes every text in a value, except empty ones.
-    private static @Nullable Object changeTexts(@Nullable Object value, UnaryOperator<String> change) {
+    private static @Nullable Object changeTexts(
+            @Nullable Object value, UnaryOperator<String> change) {
         return switch (value) {
-            case String text ->
-                    text.isEmpty() ? value : change.apply(text);
+            case String text -> text.isEmpty() ? value : change.apply(text);
             case List<?> elements ->
                     elements.stream().map(each -> changeTexts(each, change)).toList();
             case Map<?, ?> _ -> changeMembers(value, (_, each) -> changeTexts(each, change));

@@ -103,7 +103,7 @@ final class ReaderResponse extends Response.Wrapper {
             (inObject || depth > 0 ? object : shown).write(next);
             if (inObject && depth == 0) {
                 Object clean = HiddenValues.remove(JsonObject.parseAny(object.toByteArray()));
- shown.writeBytes(Json.compact(clean).getBytes(StandardCharsets.UTF_8));
+                shown.writeBytes(Json.compact(clean).getBytes(StandardCharsets.UTF_8));
                 object.reset();
             }
         }

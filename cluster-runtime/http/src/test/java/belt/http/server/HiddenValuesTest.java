@@ -16,7 +16,9 @@ class HiddenValuesTest {
                  "ContainerSpec":{"Command":["belt login hunter2"]}}\
                 """;
         byte[] clean =
-                JsonBodies.document(HiddenValues.remove(JsonObject.parseAny(document.getBytes(StandardCharsets.UTF_8))));
+                JsonBodies.document(
+                        HiddenValues.remove(
+                                JsonObject.parseAny(document.getBytes(StandardCharsets.UTF_8))));
         assertThat(new String(clean, StandardCharsets.UTF_8))
                 .contains("belt doctor w7")
                 .doesNotContain("hunter2");

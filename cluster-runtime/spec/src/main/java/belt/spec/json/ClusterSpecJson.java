@@ -93,7 +93,8 @@ public final class ClusterSpecJson {
     private static ExternalCa readExternalCa(JsonObject ca) {
         String protocol = ca.text("Protocol");
         if (!protocol.isEmpty() && !protocol.equalsIgnoreCase("cfssl")) {
-            GoJson.rejectRequest(ca, 
+            GoJson.rejectRequest(
+                    ca,
                     ApiError.badRequest(
                             "invalid protocol: \"" + protocol + "\"; external CAs must use cfssl"));
         }

@@ -77,7 +77,8 @@ final class ContainerSpecJson {
             GoJson.rejectRequest(mount, ApiError.badRequest("invalid MountType: \"" + type + "\""));
         }
         if (type.equals("cluster") || type.equals("image")) {
-            GoJson.rejectRequest(mount, 
+            GoJson.rejectRequest(
+                    mount,
                     Rpc.unimplemented(
                             "ContainerSpec: mounts of type " + type + " are not supported"));
         }
@@ -121,7 +122,8 @@ final class ContainerSpecJson {
         return references.stream()
                 .map(each -> {
                     if (each.has("Runtime")) {
-                        GoJson.rejectRequest(each, 
+                        GoJson.rejectRequest(
+                                each,
                                 Rpc.unimplemented(
                                         "ContainerSpec: "
                                                 + each.text(kind + "Name")

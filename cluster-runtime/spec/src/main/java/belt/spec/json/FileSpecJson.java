@@ -19,7 +19,8 @@ public final class FileSpecJson {
             GoJson.rejectRequest(body, Rpc.invalidArgument(kind + " driver must have a name"));
         }
         if (body.has("Driver")) {
-            GoJson.rejectRequest(body, 
+            GoJson.rejectRequest(
+                    body,
                     Rpc.unimplemented(
                             kind
                                     + " driver "

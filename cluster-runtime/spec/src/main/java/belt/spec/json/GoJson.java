@@ -53,6 +53,7 @@ public final class GoJson implements JsonRules {
                     case LIST -> "array";
                 };
         throw ApiError.badRequest(
-                "invalid JSON: json: cannot unmarshal %s into field %s of type %s".formatted(kind, place, type));
+                "invalid JSON: json: cannot unmarshal %s into field %s of type %s"
+                        .formatted(kind, place, type));
     }
 }

@@ -18,8 +18,6 @@ public interface JsonSink {
 
     void fraction(double value);
 
-    
-
     void flag(boolean value);
 
     void nothing();

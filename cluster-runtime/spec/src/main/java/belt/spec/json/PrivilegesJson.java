@@ -17,7 +17,8 @@ final class PrivilegesJson {
 
     static Privileges read(JsonObject privileges) {
         if (privileges.has("CredentialSpec")) {
-            GoJson.rejectRequest(privileges, 
+            GoJson.rejectRequest(
+                    privileges,
                     Rpc.unimplemented(
                             "ContainerSpec: credential specs are not supported: they are for Windows"
                                     + " containers"));
@@ -26,7 +27,8 @@ final class PrivilegesJson {
         String mode = mode(privileges, "Seccomp", seccomp.text("Mode"), SECCOMP_MODES);
         String profile = profile(seccomp.text("Profile"));
         if (mode.equals("custom") == profile.isEmpty()) {
-            GoJson.rejectRequest(privileges, 
+            GoJson.rejectRequest(
+                    privileges,
                     Rpc.invalidArgument(
                             mode.equals("custom")
                                     ? "ContainerSpec: seccomp mode custom needs a profile"
@@ -54,7 +56,8 @@ final class PrivilegesJson {
 
     private static String mode(JsonObject privileges, String what, String mode, Set<String> known) {
         if (!known.contains(mode)) {
-            GoJson.rejectRequest(privileges, 
+            GoJson.rejectRequest(
+                    privileges,
                     Rpc.invalidArgument(
                             "ContainerSpec: unknown " + what + " mode \"" + mode + "\""));
         }

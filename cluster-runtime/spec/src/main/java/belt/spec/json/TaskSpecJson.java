@@ -42,7 +42,8 @@ public final class TaskSpecJson {
     private static TaskRuntime runtime(JsonObject task) {
         String word = task.text("Runtime");
         if (word.equals("plugin") || task.has("PluginSpec")) {
-            GoJson.rejectRequest(task, 
+            GoJson.rejectRequest(
+                    task,
                     ApiError.badRequest("runtime type \"plugin\" only supported in experimental"));
         }
         if (!task.has("ContainerSpec")) {
@@ -52,7 +53,8 @@ public final class TaskSpecJson {
             case "", "container" -> TaskRuntime.CONTAINER;
             case EXEC -> TaskRuntime.EXEC;
             default -> {
-                GoJson.rejectRequest(task, 
+                GoJson.rejectRequest(
+                        task,
                         ApiError.badRequest(
                                 "unknown runtime \"" + word + "\": expected container or " + EXEC));
                 yield TaskRuntime.CONTAINER;

@@ -47,7 +47,8 @@ public final class Words {
             case "pause" -> Availability.PAUSE;
             case "drain" -> Availability.DRAIN;
             default -> {
-                GoJson.rejectRequest(from, ApiError.badRequest("invalid Availability: \"" + word + "\""));
+                GoJson.rejectRequest(
+                        from, ApiError.badRequest("invalid Availability: \"" + word + "\""));
                 yield Availability.PAUSE;
             }
         };
@@ -61,8 +62,8 @@ public final class Words {
             case "on-failure" -> RestartCondition.ON_FAILURE;
             case "none" -> RestartCondition.NONE;
             default -> {
-                GoJson.rejectRequest(from, 
-                        ApiError.badRequest("invalid RestartCondition: \"" + word + "\""));
+                GoJson.rejectRequest(
+                        from, ApiError.badRequest("invalid RestartCondition: \"" + word + "\""));
                 yield null;
             }
         };
@@ -76,7 +77,8 @@ public final class Words {
             case "continue" -> FailureAction.CONTINUE;
             case "rollback" -> FailureAction.ROLLBACK;
             default -> {
-                GoJson.rejectRequest(from, 
+                GoJson.rejectRequest(
+                        from,
                         ApiError.badRequest("unrecognized update failure action \"" + word + "\""));
                 yield null;
             }
@@ -90,8 +92,8 @@ public final class Words {
             case "stop-first" -> UpdateOrder.STOP_FIRST;
             case "start-first" -> UpdateOrder.START_FIRST;
             default -> {
-                GoJson.rejectRequest(from, 
-                        ApiError.badRequest("unrecognized update order \"" + word + "\""));
+                GoJson.rejectRequest(
+                        from, ApiError.badRequest("unrecognized update order \"" + word + "\""));
                 yield null;
             }
         };
@@ -103,8 +105,8 @@ public final class Words {
             case "", "vip" -> EndpointMode.VIP;
             case "dnsrr" -> EndpointMode.DNSRR;
             default -> {
-                GoJson.rejectRequest(from, 
-                        ApiError.badRequest("invalid EndpointSpec.Mode: \"" + word + "\""));
+                GoJson.rejectRequest(
+                        from, ApiError.badRequest("invalid EndpointSpec.Mode: \"" + word + "\""));
                 yield EndpointMode.VIP;
             }
         };
@@ -117,7 +119,8 @@ public final class Words {
             case "udp" -> Protocol.UDP;
             case "sctp" -> Protocol.SCTP;
             default -> {
-                GoJson.rejectRequest(from, ApiError.badRequest("invalid protocol: \"" + word + "\""));
+                GoJson.rejectRequest(
+                        from, ApiError.badRequest("invalid protocol: \"" + word + "\""));
                 yield Protocol.TCP;
             }
         };
@@ -129,7 +132,8 @@ public final class Words {
             case "", "ingress" -> PublishMode.INGRESS;
             case "host" -> PublishMode.HOST;
             default -> {
-                GoJson.rejectRequest(from, ApiError.badRequest("invalid PublishMode: \"" + word + "\""));
+                GoJson.rejectRequest(
+                        from, ApiError.badRequest("invalid PublishMode: \"" + word + "\""));
                 yield PublishMode.INGRESS;
             }
         };
@@ -142,7 +146,8 @@ public final class Words {
             case "stack" -> Dialect.STACK;
             case "compose" -> Dialect.COMPOSE;
             default -> {
-                GoJson.rejectRequest(from, ApiError.badRequest("invalid Dialect: \"" + word + "\""));
+                GoJson.rejectRequest(
+                        from, ApiError.badRequest("invalid Dialect: \"" + word + "\""));
                 yield null;
             }
         };

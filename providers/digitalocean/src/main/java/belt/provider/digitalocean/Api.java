@@ -125,9 +125,7 @@ final class Api {
                                 + number);
         try {
             return new Page<>(
-                    list(answer, name, path).stream()
-                            .map(read)
-                            .toList(),
+                    list(answer, name, path).stream().map(read).toList(),
                     total(answer),
                     answer.has("links", "pages", "next"));
         } catch (RuntimeException e) {

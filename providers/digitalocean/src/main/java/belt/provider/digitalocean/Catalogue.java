@@ -67,18 +67,24 @@ final class Catalogue {
     }
 
     private static Size size(JsonObject from) {
- Api.require(from, "slug", "memory", "vcpus", "disk", "price_hourly", "price_monthly", "regions", "available");
+        Api.require(
+                from,
+                "slug",
+                "memory",
+                "vcpus",
+                "disk",
+                "price_hourly",
+                "price_monthly",
+                "regions",
+                "available");
         var size =
                 new MachineSize(
-                        from.text("slug"),
-                        from.number("memory") << 20,
-                        (int) from.number("vcpus"));
+                        from.text("slug"), from.number("memory") << 20, (int) from.number("vcpus"));
         var price =
                 new Price(
                         new BigDecimal(from.plain("price_hourly")),
                         new BigDecimal(from.plain("price_monthly")));
-        List<String> where =
-                from.texts("regions");
+        List<String> where = from.texts("regions");
         return new Size(
                 new SizeOffer(size, from.number("disk") * 1_000_000_000L, price, where),
                 from.flag("available"));

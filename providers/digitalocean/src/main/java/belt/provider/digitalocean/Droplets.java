@@ -117,7 +117,7 @@ final class Droplets {
             api.patiently(() -> api.call("POST", "/v2/tags", name));
         }
         var resources = new ArrayList<JsonObject>();
- for (String id : ids) {
+        for (String id : ids) {
             var resource = JsonObject.empty();
             resource.put(id, "resource_id");
             resource.put("droplet", "resource_type");
@@ -226,7 +226,10 @@ final class Droplets {
                             e)
                     : e;
         }
-        int limit = (int) Api.object(answer, "account", "the account").numberOr(Integer.MAX_VALUE, "droplet_limit");
+        int limit =
+                (int)
+                        Api.object(answer, "account", "the account")
+                                .numberOr(Integer.MAX_VALUE, "droplet_limit");
         int there = count();
         if (there + batch.names().size() <= limit) {
             return e;
@@ -271,7 +274,7 @@ final class Droplets {
         String key = spec.resolved().get("key");
         if (key != null) {
             // an id or a fingerprint
- body.add(key.matches("[0-9]+") ? Long.valueOf(key) : key, "ssh_keys");
+            body.add(key.matches("[0-9]+") ? Long.valueOf(key) : key, "ssh_keys");
         }
         if (!spec.userData().isEmpty()) {
             body.put(spec.userData(), "user_data");
@@ -293,12 +296,23 @@ final class Droplets {
     }
 
     private Droplet read(JsonObject from, List<Vpcs.Vpc> known) {
- Api.require(from, "id", "name", "status", "locked", "tags", "size", "size_slug", "memory", "vcpus", "region", "networks", "created_at");
-        List<String> tags =
-                from.texts("tags");
+        Api.require(
+                from,
+                "id",
+                "name",
+                "status",
+                "locked",
+                "tags",
+                "size",
+                "size_slug",
+                "memory",
+                "vcpus",
+                "region",
+                "networks",
+                "created_at");
+        List<String> tags = from.texts("tags");
         BigDecimal price = from.decimalIfAny("size", "price_hourly");
-        if (price != null
-                && from.texts("features").contains("backups")) {
+        if (price != null && from.texts("features").contains("backups")) {
             price = price.multiply(WITH_BACKUPS);
         }
         List<String> addresses = addresses(from.object("networks"));
@@ -312,8 +326,7 @@ final class Droplets {
                                 Tags.clusterIn(tags).orElse(""))
                         .region(from.object("region").text("slug"))
                         .size(from.text("size_slug"))
-                        .resources(
-                                from.number("memory") << 20, (int) from.number("vcpus"))
+                        .resources(from.number("memory") << 20, (int) from.number("vcpus"))
                         .image(image(from))
                         .addresses(addresses)
                         .network(network(from, known))
@@ -328,7 +341,11 @@ final class Droplets {
     }
 
     private static String image(JsonObject droplet) {
-        return Stream.of("slug", "name", "id").filter(field -> droplet.has("image", field)).findFirst().map(field -> droplet.plain("image", field)).orElse("");
+        return Stream.of("slug", "name", "id")
+                .filter(field -> droplet.has("image", field))
+                .findFirst()
+                .map(field -> droplet.plain("image", field))
+                .orElse("");
     }
 
     private static MachineNetwork network(JsonObject droplet, List<Vpcs.Vpc> known) {
@@ -343,8 +360,8 @@ final class Droplets {
 
     private static Stream<String> addresses(JsonObject networks, String type, String family) {
         return networks.objects(family).stream()
-                        .filter(each -> each.text("type").equals(type))
-                        .map(each -> each.text("ip_address"));
+                .filter(each -> each.text("type").equals(type))
+                .map(each -> each.text("ip_address"));
     }
 
     /// Public before private, IPv4 before IPv6.

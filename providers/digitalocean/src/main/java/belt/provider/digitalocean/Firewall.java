@@ -53,15 +53,12 @@ final class Firewall {
                 "firewalls",
                 each -> {
                     Api.require(each, "id", "name");
- String called = each.text("name");
+                    String called = each.text("name");
                     for (Members members : Members.values()) {
                         if (name(members).equals(called)) {
                             found.putIfAbsent(
                                     members,
-                                    new Existing(
-                                            each.text("id"),
-                                            rules.read(each, members),
-                                            each));
+                                    new Existing(each.text("id"), rules.read(each, members), each));
                         }
                     }
                     return called;

@@ -29,8 +29,11 @@ record FirewallRules(String cluster) {
             JsonObject json =
                     byPort.computeIfAbsent(
                             protocol + " " + ports(rule),
-                            _ -> JsonObject.empty().put(protocol, "protocol").put(ports(rule), "ports"));
-            
+                            _ ->
+                                    JsonObject.empty()
+                                            .put(protocol, "protocol")
+                                            .put(ports(rule), "ports"));
+
             switch (rule.from()) {
                 case Source.Cluster(var members) -> json.add(tag(members), "sources", "tags");
                 case Source.Range(String cidr) -> json.add(cidr, "sources", "addresses");
@@ -72,8 +75,7 @@ record FirewallRules(String cluster) {
     List<FirewallRule> read(JsonObject firewall, Members to) {
         var rules = new ArrayList<FirewallRule>();
         for (JsonObject rule : Api.list(firewall, "inbound_rules", "a firewall")) {
-            Protocol protocol =
-                    Protocol.valueOf(rule.text("protocol").toUpperCase(Locale.ROOT));
+            Protocol protocol = Protocol.valueOf(rule.text("protocol").toUpperCase(Locale.ROOT));
             String ports = rule.has("ports") ? rule.plain("ports") : "0";
             boolean icmp = protocol == Protocol.ICMP;
             boolean all = ports.equals("all") || ports.equals("0");
@@ -116,7 +118,9 @@ record FirewallRules(String cluster) {
         for (JsonObject rule : Api.list(old, "inbound_rules", "a firewall")) {
             for (String kind : rule.object("sources").names()) {
                 if (!kind.equals("addresses")) {
-                    rule.list("sources", kind).forEach(source -> inbound.forEach(each -> restore(each, kind, source)));
+                    rule.list("sources", kind)
+                            .forEach(
+                                    source -> inbound.forEach(each -> restore(each, kind, source)));
                 }
             }
         }

@@ -85,14 +85,12 @@ final class Vpcs {
     }
 
     private static Vpc read(JsonObject from) {
- Api.require(from, "id", "name", "region");
+        Api.require(from, "id", "name", "region");
         return new Vpc(
                 from.text("id"),
                 from.text("name"),
                 from.text("region"),
-                from.find("ip_range") instanceof String range
-                        ? List.of(range)
-                        : List.of(),
+                from.find("ip_range") instanceof String range ? List.of(range) : List.of(),
                 from.flag("default"));
     }
 }

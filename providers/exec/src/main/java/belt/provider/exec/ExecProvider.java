@@ -106,7 +106,8 @@ final class ExecProvider implements MachineProvider {
                         event -> {
                             if (Messages.requireText(event, "event").equals("machine")) {
                                 onState.accept(
-                                        responseValidator.made(batch, Messages.requireObject(event, "machine")));
+                                        responseValidator.made(
+                                                batch, Messages.requireObject(event, "machine")));
                             }
                         });
         return session.ask(request, from -> responseValidator.created(batch, from, onState));
@@ -153,7 +154,9 @@ final class ExecProvider implements MachineProvider {
         return session.ask(
                 Request.read("list", new LinkedHashMap<>(params)),
                 from -> {
-                    Messages.requireObjects(from, "machines").stream().map(read).forEach(machines::add);
+                    Messages.requireObjects(from, "machines").stream()
+                            .map(read)
+                            .forEach(machines::add);
                     return from.text("next");
                 });
     }

@@ -146,7 +146,9 @@ final class ExecType implements ProviderType, SelfTested {
                                                 + name
                                                 + " does not support protocol "
                                                 + Handshake.PROTOCOL)
-                                .withDetail(StderrTail.shortened(Messages.requireText(error, "message")));
+                                .withDetail(
+                                        StderrTail.shortened(
+                                                Messages.requireText(error, "message")));
             };
         } catch (RpcClient.Gone gone) {
             throw Failures.of(name, request, gone, rpcClient.stderr().lastWords());

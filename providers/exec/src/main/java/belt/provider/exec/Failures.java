@@ -12,7 +12,10 @@ final class Failures {
     static BeltException of(String provider, JsonObject error) {
         String kind = Messages.requireText(error, "kind");
         String message =
-                "provider " + provider + ": " + StderrTail.shortened(Messages.requireText(error, "message"));
+                "provider "
+                        + provider
+                        + ": "
+                        + StderrTail.shortened(Messages.requireText(error, "message"));
         BeltException problem =
                 switch (kind) {
                     case "auth" ->

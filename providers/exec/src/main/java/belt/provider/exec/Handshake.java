@@ -96,7 +96,10 @@ record Handshake(
         String key = Messages.requireText(from, "key");
         if (!key.matches("[a-z0-9][a-z0-9.-]*[*]?")) {
             throw new ProtocolException(
-                    "sent an invalid " + from.placeOf() + ".key (allowed: a-z, 0-9, - and .): " + key);
+                    "sent an invalid "
+                            + from.placeOf()
+                            + ".key (allowed: a-z, 0-9, - and .): "
+                            + key);
         }
         if (from.flag("export") && from.texts("environment").isEmpty()) {
             throw new ProtocolException(

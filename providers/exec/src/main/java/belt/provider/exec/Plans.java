@@ -43,7 +43,8 @@ final class Plans {
         if (!left.isEmpty()) {
             throw new ProtocolException("left " + String.join(", ", left) + " out of its plan");
         }
-        return new CreatePlan(batches, existing, Messages.count(from, "together", 1), from.texts("notes"));
+        return new CreatePlan(
+                batches, existing, Messages.count(from, "together", 1), from.texts("notes"));
     }
 
     private static MachineSpec spec(MachineSpec asked, JsonObject batch) {

@@ -10,7 +10,8 @@ import java.util.function.Consumer;
 /// @param params its parameters; may hold secrets, so never printed
 /// @param changes whether it changes anything: then a lost response means that the outcome is unknown
 /// @param onEvent receives the provider's events of this request, on the reading thread
-record Request(String method, Map<String, ?> params, boolean changes, Consumer<JsonObject> onEvent) {
+record Request(
+        String method, Map<String, ?> params, boolean changes, Consumer<JsonObject> onEvent) {
     static Request read(String method, Map<String, ?> params) {
         return new Request(method, params, false, _ -> {});
     }

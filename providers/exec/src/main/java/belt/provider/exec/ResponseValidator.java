@@ -127,7 +127,8 @@ record ResponseValidator(ExecType type, ProviderContext context) {
             Outcome<Machine> outcome =
                     each.has("error")
                             ? new Outcome.Failed<>(
-                                    name, Failures.of(type.name(), Messages.requireObject(each, "error")))
+                                    name,
+                                    Failures.of(type.name(), Messages.requireObject(each, "error")))
                             : new Outcome.Done<>(name, reader.read(name, each));
             if (outcomes.put(name, outcome) != null) {
                 throw new ProtocolException("sent two outcomes for " + name);

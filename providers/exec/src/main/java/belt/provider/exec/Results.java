@@ -28,7 +28,11 @@ final class Results {
         String reason = from.text("stateReason");
         JsonObject ssh = from.object("ssh");
         String keyFile = ssh.text("keyFile");
-        return Machine.named(Messages.requireText(from, "name"), Messages.requireText(from, "id"), provider, Messages.requireText(from, "cluster"))
+        return Machine.named(
+                        Messages.requireText(from, "name"),
+                        Messages.requireText(from, "id"),
+                        provider,
+                        Messages.requireText(from, "cluster"))
                 .region(from.text("region"))
                 .size(from.text("size"))
                 .resources(from.number("memoryBytes"), Messages.count(from, "cpus", 0))
@@ -76,7 +80,9 @@ final class Results {
 
     static MachineSize size(JsonObject from) {
         return new MachineSize(
-                Messages.requireText(from, "text"), from.number("memoryBytes"), Messages.count(from, "cpus", 1));
+                Messages.requireText(from, "text"),
+                from.number("memoryBytes"),
+                Messages.count(from, "cpus", 1));
     }
 
     static List<SizeOffer> sizes(JsonObject from) {

@@ -51,7 +51,11 @@ final class ServedProvider implements ServedLink.Handler {
         try {
             return Map.of(
                     "result",
-                    result(Messages.requireText(request, "method"), Messages.requireObject(request, "params"), request, write));
+                    result(
+                            Messages.requireText(request, "method"),
+                            Messages.requireObject(request, "params"),
+                            request,
+                            write));
         } catch (BeltException e) {
             return Map.of("error", error(e));
         } catch (InterruptedException e) {
@@ -90,7 +94,9 @@ final class ServedProvider implements ServedLink.Handler {
             case "resize" ->
                     changed(
                             provider()
-                                    .resize(machines(params), Results.size(Messages.requireObject(params, "size"))));
+                                    .resize(
+                                            machines(params),
+                                            Results.size(Messages.requireObject(params, "size"))));
             case "forget-cluster" -> {
                 provider().forgetCluster();
                 yield Map.of();
@@ -137,7 +143,10 @@ final class ServedProvider implements ServedLink.Handler {
         params.textMap("credentials").forEach((key, value) -> secrets.put(key, Secret.of(value)));
         opened =
                 type.open(
-                        ProviderContext.of(cluster, Path.of(Messages.requireText(params, "stateDir")), around)
+                        ProviderContext.of(
+                                        cluster,
+                                        Path.of(Messages.requireText(params, "stateDir")),
+                                        around)
                                 .withOptions(params.textMap("options"))
                                 .withCredentials(new Credentials("served", secrets)));
         return Map.of();

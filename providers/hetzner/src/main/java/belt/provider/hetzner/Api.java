@@ -131,10 +131,7 @@ final class Api implements AutoCloseable {
             answer.objects(kind).forEach(each -> items.put(each.number("id"), each));
             JsonObject paging = answer.object("meta").object("pagination");
             int before = total;
-            total =
-                    paging.has("total_entries")
-                            ? (int) paging.number("total_entries")
-                            : total;
+            total = paging.has("total_entries") ? (int) paging.number("total_entries") : total;
             if (total < before && page > 1) {
                 page = Math.max(1, page - Math.ceilDiv(before - total, PAGE));
             } else if (paging.has("next_page")) {

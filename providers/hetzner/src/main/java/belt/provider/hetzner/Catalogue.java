@@ -188,7 +188,8 @@ final class Catalogue {
     }
 
     /// The oldest release of the same system that is not older than `name`, such as `debian-13` once `debian-12` has been removed.
-    Optional<JsonObject> findImageOrSuccessor(String name, JsonObject type) throws InterruptedException {
+    Optional<JsonObject> findImageOrSuccessor(String name, JsonObject type)
+            throws InterruptedException {
         String releases = Pattern.quote(name.replaceFirst("-[0-9.]+$", "")) + "-[0-9.]+";
         return systemImages().stream()
                 .filter(each -> each.text("architecture").equals(type.text("architecture")))
@@ -221,7 +222,8 @@ final class Catalogue {
                 : require(fitting, word, ProviderProblem.UNKNOWN_IMAGE, architecture + " image");
     }
 
-    private static JsonObject require(List<JsonObject> all, String name, ProviderProblem problem, String what) {
+    private static JsonObject require(
+            List<JsonObject> all, String name, ProviderProblem problem, String what) {
         return all.stream()
                 .filter(each -> each.text("name").equalsIgnoreCase(name))
                 .findFirst()

@@ -197,7 +197,8 @@ record Firewalls(Api api, Names names) {
 
     private static List<FirewallRule> read(JsonObject firewall, Members members) {
         var rules = new ArrayList<FirewallRule>();
-        for (JsonObject rule : firewall.objects("rules").stream().filter(Firewalls::isKnown).toList()) {
+        for (JsonObject rule :
+                firewall.objects("rules").stream().filter(Firewalls::isKnown).toList()) {
             Protocol protocol = Protocol.valueOf(rule.text("protocol").toUpperCase(Locale.ROOT));
             String[] ends =
                     (protocol == Protocol.ICMP

@@ -67,10 +67,11 @@ final class HetznerProvider extends CloudProvider {
     @Override
     public Account check() throws InterruptedException {
         int count =
-                (int) api.get("/servers?per_page=1")
-                        .object("meta")
-                        .object("pagination")
-                        .number("total_entries");
+                (int)
+                        api.get("/servers?per_page=1")
+                                .object("meta")
+                                .object("pagination")
+                                .number("total_entries");
         var facts = new LinkedHashMap<String, String>();
         facts.put("requests left", api.budget().remaining() + " of " + Budget.CALLS);
         return new Account("", 0, count, facts);
@@ -214,7 +215,9 @@ final class HetznerProvider extends CloudProvider {
                 names.cluster(),
                 servers.select(names.selector()).stream()
                         .filter(each -> !each.text("status").equals("deleting"))
-                        .map(each -> each.textMap("labels").getOrDefault(Names.MACHINE, each.text("name")))
+                        .map(each ->
+                                each.textMap("labels")
+                                        .getOrDefault(Names.MACHINE, each.text("name")))
                         .toList(),
                 "at Hetzner");
         firewalls.forget();

@@ -12,7 +12,8 @@ import java.util.stream.Stream;
 /// @param price includes the IPv4 address
 /// @param available what the catalog says; it can be wrong in both directions
 /// @param end when the type will be retired there, if that has been announced
-record Offer(JsonObject type, String region, Price price, boolean available, Optional<Instant> end) {
+record Offer(
+        JsonObject type, String region, Price price, boolean available, Optional<Instant> end) {
     static final Comparator<Offer> BY_PRICE =
             Comparator.comparing((Offer each) -> each.price().perHour())
                     .thenComparing(Offer::name)

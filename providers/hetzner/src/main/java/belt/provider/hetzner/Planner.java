@@ -115,7 +115,8 @@ record Planner(
     }
 
     /// Resolves type, location and image, with a note for each that is not literally what was asked for.
-    private Choice choose(MachineSpec asked, String region, List<JsonObject> listed, Set<String> notes)
+    private Choice choose(
+            MachineSpec asked, String region, List<JsonObject> listed, Set<String> notes)
             throws InterruptedException {
         Offer offer = types.forOrder(asked.size(), region, listed);
         var labels = new HashMap<>(asked.labels());
@@ -203,7 +204,8 @@ record Planner(
                         .anyMatch(each ->
                                 !each.has("image")
                                         || image.equals(each.object("image").text("name"))
-                                        || image.equals(each.textMap("labels").get(REPLACES_IMAGE)));
+                                        || image.equals(
+                                                each.textMap("labels").get(REPLACES_IMAGE)));
     }
 
     private static String or(String asked, String usual) {

@@ -109,7 +109,8 @@ record ServerActions(ProviderContext context, Api api, Servers servers) implemen
                 .orElseThrow(() -> gone(machine));
     }
 
-    private JsonObject act(JsonObject server, String action, Map<String, ?> body) throws InterruptedException {
+    private JsonObject act(JsonObject server, String action, Map<String, ?> body)
+            throws InterruptedException {
         return api.call("POST", "/servers/" + server.number("id") + "/actions/" + action, body)
                 .object("action");
     }
@@ -267,7 +268,8 @@ record ServerActions(ProviderContext context, Api api, Servers servers) implemen
     public List<Outcome<Machine>> resize(Collection<Machine> machines, MachineSize size)
             throws InterruptedException {
         String type = size.text();
-        Predicate<JsonObject> fits = server -> server.object("server_type").text("name").equals(type);
+        Predicate<JsonObject> fits =
+                server -> server.object("server_type").text("name").equals(type);
         return await(
                 each(
                         machines,

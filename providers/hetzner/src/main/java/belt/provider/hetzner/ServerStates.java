@@ -56,7 +56,11 @@ final class ServerStates {
             List<JsonObject> actions;
             try {
                 actions =
-                        api.get("/servers/" + server.number("id") + "/actions?sort=id&per_page=" + Api.PAGE)
+                        api.get(
+                                        "/servers/"
+                                                + server.number("id")
+                                                + "/actions?sort=id&per_page="
+                                                + Api.PAGE)
                                 .objects("actions");
             } catch (BeltException.NotFound _) {
                 return machine.state(MachineState.CHANGING, "deleting");
@@ -84,8 +88,10 @@ final class ServerStates {
         };
     }
 
-    private MachineBuilder incomplete(MachineBuilder machine, JsonObject server, List<JsonObject> actions) {
-        Optional<JsonObject> failed = actions.stream().filter(each -> each.has("error")).findFirst();
+    private MachineBuilder incomplete(
+            MachineBuilder machine, JsonObject server, List<JsonObject> actions) {
+        Optional<JsonObject> failed =
+                actions.stream().filter(each -> each.has("error")).findFirst();
         if (failed.isPresent()) {
             return machine.state(MachineState.FAILED, Failures.describe(failed.get()));
         }

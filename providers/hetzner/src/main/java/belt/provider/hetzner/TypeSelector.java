@@ -35,7 +35,8 @@ record TypeSelector(Catalogue catalogue, Settings settings) {
 
     /// @param size a type, or an amount of memory
     /// @param servers those of the cluster; a retired type is replaced only for a cluster that exists
-    Offer forOrder(String size, String region, List<JsonObject> servers) throws InterruptedException {
+    Offer forOrder(String size, String region, List<JsonObject> servers)
+            throws InterruptedException {
         List<String> locations = locations(region);
         Predicate<Offer> wanted = matching(size, X86);
         if (offers(wanted, locations).isEmpty() && !servers.isEmpty()) {
@@ -61,7 +62,8 @@ record TypeSelector(Catalogue catalogue, Settings settings) {
     }
 
     /// Hetzner eventually drops a retired type from its catalog, but still describes it on each server.
-    private Optional<JsonObject> findRetired(String size, List<String> locations, List<JsonObject> servers)
+    private Optional<JsonObject> findRetired(
+            String size, List<String> locations, List<JsonObject> servers)
             throws InterruptedException {
         return catalogue
                 .findType(size)
@@ -76,7 +78,8 @@ record TypeSelector(Catalogue catalogue, Settings settings) {
                                         size.equalsIgnoreCase(
                                                         each.object("server_type").text("name"))
                                                 || size.equalsIgnoreCase(
-                                                        each.textMap("labels").get(Labels.REPLACES_SIZE)))
+                                                        each.textMap("labels")
+                                                                .get(Labels.REPLACES_SIZE)))
                                 .map(each -> each.object("server_type"))
                                 .findFirst());
     }

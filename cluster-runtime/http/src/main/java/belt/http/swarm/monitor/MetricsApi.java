@@ -48,7 +48,7 @@ public final class MetricsApi {
         local.measure(text);
         ProcessMetrics.write(text);
         JsonObject raft = local.raft();
- if (!raft.isEmpty()) {
+        if (!raft.isEmpty()) {
             raft(text, raft);
         }
         if (standing instanceof LocalNode.Standing.Leading(var store, var control)) {
@@ -98,8 +98,8 @@ public final class MetricsApi {
                 "belt_raft_peer_reachable",
                 "Whether another manager is responding to the leader; 1 on followers.");
         for (JsonObject peer : raft.objects("Peers")) {
- text.value(peer.flag("Reachable") ? 1 : 0, "node_id", peer.text("ID"));
- }
+            text.value(peer.flag("Reachable") ? 1 : 0, "node_id", peer.text("ID"));
+        }
     }
 
     private static void cluster(MetricsText text, View view) {

@@ -112,7 +112,8 @@ public final class Attachments implements LoopWork {
             return worker.get().attach(wanted);
         }
         byte[] body = JsonBodies.bytes(json -> AttachedContainerJson.write(json, wanted));
-        Object given = gate.ask(
+        Object given =
+                gate.ask(
                                 "POST",
                                 ClusterNetworksApi.ATTACH,
                                 body,
@@ -220,7 +221,7 @@ public final class Attachments implements LoopWork {
         var present = new HashMap<String, Container>();
         for (JsonObject each : list) {
             List<String> names = each.texts("Names");
- if (!names.isEmpty()) {
+            if (!names.isEmpty()) {
                 String id = each.text("Id");
                 var container = new Container(id, names.getFirst().replaceFirst("^/", ""));
                 present.put(id, container);

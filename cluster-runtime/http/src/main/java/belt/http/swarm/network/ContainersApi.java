@@ -65,8 +65,7 @@ public final class ContainersApi {
             Optional<String> found =
                     finder.isWorker()
                             ? onWorker(name)
-                            : finder.find(name, "", exchange)
-                                    .map(network -> network.text("Id"));
+                            : finder.find(name, "", exchange).map(network -> network.text("Id"));
             found.ifPresent(id -> ours.computeIfAbsent(id, _ -> new LinkedHashSet<>()).add(name));
         }
         return ours;
@@ -135,9 +134,10 @@ public final class ContainersApi {
     ///
     /// @return empty if only the engine is concerned
     private Optional<Joining> joining(Exchange exchange) throws IOException, InterruptedException {
-        JsonObject body = JsonBodies.findObject(exchange.body(BODY_LIMIT_BYTES)).orElseGet(JsonObject::empty);
- String name = body.text("Container");
- if (name.isEmpty()) {
+        JsonObject body =
+                JsonBodies.findObject(exchange.body(BODY_LIMIT_BYTES)).orElseGet(JsonObject::empty);
+        String name = body.text("Container");
+        if (name.isEmpty()) {
             return Optional.empty();
         }
         return engine.find("/containers/" + NetworkFinder.encode(name) + "/json")
@@ -160,8 +160,7 @@ public final class ContainersApi {
         AttachedContainer attached =
                 attachments.attach(
                         key,
-                        joining.get().container().text("Name")
-                                .replaceFirst("^/", ""),
+                        joining.get().container().text("Name").replaceFirst("^/", ""),
                         spec.aliases(),
                         new NetworkAttachment(id, spec.addresses()));
         boolean connected = false;

@@ -13,11 +13,16 @@ record EndpointSettings(JsonObject json) {
 
     /// The requested addresses; empty = any.
     List<String> addresses() {
-        return Stream.of(json.text(IPAM, "IPv4Address"), json.text(IPAM, "IPv6Address")).filter(address -> !address.isEmpty()).toList();
+        return Stream.of(json.text(IPAM, "IPv4Address"), json.text(IPAM, "IPv6Address"))
+                .filter(address -> !address.isEmpty())
+                .toList();
     }
 
     List<String> aliases() {
-        return json.list(ALIASES).stream().filter(String.class::isInstance).map(String.class::cast).toList();
+        return json.list(ALIASES).stream()
+                .filter(String.class::isInstance)
+                .map(String.class::cast)
+                .toList();
     }
 
     /// The settings for the engine: with the assigned addresses, and without aliases, which the engine's resolver would
@@ -29,7 +34,10 @@ record EndpointSettings(JsonObject json) {
                         .remove("NetworkID") // the cluster's, if a client copies a container
                         .put(Map.of(), IPAM);
         for (String address : given.addresses()) {
-            settled.put(address.replaceFirst("/.*", ""), IPAM, address.indexOf(':') < 0 ? "IPv4Address" : "IPv6Address");
+            settled.put(
+                    address.replaceFirst("/.*", ""),
+                    IPAM,
+                    address.indexOf(':') < 0 ? "IPv4Address" : "IPv6Address");
         }
         return settled;
     }

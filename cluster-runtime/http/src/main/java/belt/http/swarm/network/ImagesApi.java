@@ -89,12 +89,11 @@ public final class ImagesApi {
     private boolean cameFromRegistry(String name, JsonObject image, Exchange exchange)
             throws IOException, InterruptedException {
         List<String> digests = image.texts("RepoDigests");
- if (digests.isEmpty()) {
+        if (digests.isEmpty()) {
             return false;
         }
         String byId = "@" + image.text("Id");
-        boolean containerd =
-                digests.getFirst().endsWith(byId);
+        boolean containerd = digests.getFirst().endsWith(byId);
         if (!containerd || name.contains("@")) {
             return true;
         }

@@ -50,7 +50,7 @@ public final class NetworkEvents {
     public byte[] translated(byte[] line) throws IOException {
         String text = new String(line, StandardCharsets.UTF_8);
         JsonObject event = text.contains(OF_STAND_IN) ? JsonObject.parse(line) : JsonObject.empty();
- if (!event.text("Type").equals("network") || !event.has("Actor")) {
+        if (!event.text("Type").equals("network") || !event.has("Actor")) {
             return line;
         }
         String id = event.text("Actor", "ID");

@@ -58,8 +58,12 @@ public final class NetworkFinder {
         try {
             found =
                     gate.find(
-                            ClusterNetworksApi.PATH + "/" + encode(name) + query,
-                            store -> ClusterNetworksApi.inspect(store, exchange, name)).map(value -> value instanceof Map<?, ?> map ? JsonObject.of(map) : JsonObject.empty());
+                                    ClusterNetworksApi.PATH + "/" + encode(name) + query,
+                                    store -> ClusterNetworksApi.inspect(store, exchange, name))
+                            .map(value ->
+                                    value instanceof Map<?, ?> map
+                                            ? JsonObject.of(map)
+                                            : JsonObject.empty());
         } catch (ApiError e) {
             if (e.status() == 404) {
                 return Optional.empty();
@@ -77,20 +81,15 @@ public final class NetworkFinder {
     /// @param id the cluster network's
     Optional<JsonObject> standIn(String id) {
         String filter = "{\"label\":[\"" + LABEL + "=" + id + "\"]}";
-        return engine.list("/networks?filters=" + encode(filter))
-                .stream().findFirst();
+        return engine.list("/networks?filters=" + encode(filter)).stream().findFirst();
     }
 
     /// The ids of all stand-ins, each with that of its cluster network.
     public Map<String, String> clusterIds() {
         var ids = new LinkedHashMap<String, String>();
         engine.list("/networks?filters=" + encode("{\"label\":[\"" + LABEL + "\"]}")).stream()
-                
                 .filter(each -> !each.text("Labels", LABEL).isEmpty())
-                .forEach(each ->
-                        ids.put(
-                                each.text("Id"),
-                                each.text("Labels", LABEL)));
+                .forEach(each -> ids.put(each.text("Id"), each.text("Labels", LABEL)));
         return ids;
     }
 
@@ -115,10 +114,7 @@ public final class NetworkFinder {
     Optional<JsonObject> findOnWorker(String name) {
         return isWorker()
                 ? standInNamed(name)
-                        .or(() ->
-                                standIn(name)
-                                        .flatMap(each ->
-                                                standInNamed(each.text("Id"))))
+                        .or(() -> standIn(name).flatMap(each -> standInNamed(each.text("Id"))))
                         .map(NetworkFinder::asCluster)
                 : Optional.empty();
     }
@@ -129,7 +125,10 @@ public final class NetworkFinder {
                 .put(standIn.text("Labels", LABEL), "Id")
                 .put("swarm", "Scope")
                 .put(NetworkSpec.OVERLAY, "Driver")
-                .put(!standIn.text("Labels", INGRESS).isEmpty() || standIn.text("Name").equals("ingress"), "Ingress")
+                .put(
+                        !standIn.text("Labels", INGRESS).isEmpty()
+                                || standIn.text("Name").equals("ingress"),
+                        "Ingress")
                 .remove("Labels", LABEL)
                 .remove("Labels", INGRESS);
     }

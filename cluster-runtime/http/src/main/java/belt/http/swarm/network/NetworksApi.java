@@ -80,7 +80,8 @@ public final class NetworksApi {
             return;
         }
         List<JsonObject> all = new ArrayList<>();
-        Optional<Object> ours = gate.find(
+        Optional<Object> ours =
+                gate.find(
                         ClusterNetworksApi.PATH + query(exchange),
                         store -> ClusterNetworksApi.list(store, exchange));
         ours.ifPresent(each -> all.addAll(JsonObject.objectsIn(each)));
@@ -277,10 +278,13 @@ public final class NetworksApi {
                         ClusterNetworksApi.PATH + "/prune" + query(exchange),
                         null,
                         cluster -> ClusterNetworksApi.prune(cluster, exchange))
-                .ifPresent(names -> removed.addAll(names instanceof List<?> list ? list : List.of()));
+                .ifPresent(
+                        names -> removed.addAll(names instanceof List<?> list ? list : List.of()));
         exchange.send(
                 200,
                 "application/json",
-                JsonBodies.document(JsonObject.empty().put(removed.isEmpty() ? null : removed, "NetworksDeleted")));
+                JsonBodies.document(
+                        JsonObject.empty()
+                                .put(removed.isEmpty() ? null : removed, "NetworksDeleted")));
     }
 }

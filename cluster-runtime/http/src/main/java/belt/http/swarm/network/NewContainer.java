@@ -41,7 +41,12 @@ record NewContainer(JsonObject body) {
     /// @param names by which the body refers to the network
     EndpointSettings endpoint(Set<String> names) {
         JsonObject endpoints = endpoints();
-        return new EndpointSettings(names.stream().filter(endpoints::has).findFirst().map(endpoints::object).orElseGet(JsonObject::empty));
+        return new EndpointSettings(
+                names.stream()
+                        .filter(endpoints::has)
+                        .findFirst()
+                        .map(endpoints::object)
+                        .orElseGet(JsonObject::empty));
     }
 
     /// Replaces the cluster's network by the engine's.
@@ -51,7 +56,10 @@ record NewContainer(JsonObject body) {
     void join(Set<String> names, Network network, String engineId, NetworkAttachment given) {
         JsonObject settled = endpoint(names).settled(given);
         JsonObject endpoints = endpoints();
-        endpoints.retain(endpoints.names().stream().filter(name -> !names.contains(name)).toArray(String[]::new));
+        endpoints.retain(
+                endpoints.names().stream()
+                        .filter(name -> !names.contains(name))
+                        .toArray(String[]::new));
         body.put(endpoints.put(settled, engineId), "NetworkingConfig", "EndpointsConfig");
         JsonObject host = member(body, "HostConfig");
         if (names.contains(mode())) {
@@ -64,7 +72,11 @@ record NewContainer(JsonObject body) {
     /// The engine's resolver forwards unknown names to the network's gateway, where beltd serves them.
     private static void resolveAt(JsonObject host, Network network) {
         var servers = new ArrayList<@Nullable Object>(host.list("Dns"));
-        network.subnets().stream().map(Network.Subnet::gateway).filter(each -> each.indexOf(':') < 0).findFirst().ifPresent(servers::addFirst);
+        network.subnets().stream()
+                .map(Network.Subnet::gateway)
+                .filter(each -> each.indexOf(':') < 0)
+                .findFirst()
+                .ifPresent(servers::addFirst);
         host.put(servers, "Dns");
     }
 

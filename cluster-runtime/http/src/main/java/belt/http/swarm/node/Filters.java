@@ -47,7 +47,12 @@ public final class Filters {
         for (String key : filters.names()) {
             switch (filters.find(key)) {
                 case Map<?, ?> _ -> values.put(key, filters.object(key).names());
-                case List<?> list -> values.put(key, list.stream().map(each -> each instanceof String word ? word : "").toList());
+                case List<?> list ->
+                        values.put(
+                                key,
+                                list.stream()
+                                        .map(each -> each instanceof String word ? word : "")
+                                        .toList());
                 case null, default -> throw ApiError.badRequest("invalid filter: " + text);
             }
         }

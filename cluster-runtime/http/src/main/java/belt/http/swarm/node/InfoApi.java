@@ -45,7 +45,9 @@ public final class InfoApi {
     }
 
     private void info(Exchange exchange) throws IOException {
-        JsonObject info = engine.find(new EngineForClient(engine, exchange).versioned("/info")).orElseGet(own::document);
+        JsonObject info =
+                engine.find(new EngineForClient(engine, exchange).versioned("/info"))
+                        .orElseGet(own::document);
         Optional<Counts> counts = counts();
         boolean warn = counts.map(c -> c.managers() == 2).orElse(false);
         info.put(JsonObject.parse(JsonBodies.bytes(json -> swarm(json, counts, warn))), "Swarm");

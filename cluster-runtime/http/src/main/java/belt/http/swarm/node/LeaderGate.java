@@ -197,7 +197,8 @@ public final class LeaderGate {
                                 forwarder.ask(leader, () -> follows(leader), method, target, body);
                         if (answer.status() < 400) {
                             lastWaitTimedOut = false;
-                            return Optional.of(Objects.requireNonNullElse(answer.value(), Map.of()));
+                            return Optional.of(
+                                    Objects.requireNonNullElse(answer.value(), Map.of()));
                         }
                         if (answer.status() != 503) {
                             throw refusal(answer);

@@ -65,7 +65,8 @@ public final class NodeRelayApi {
                                 null,
                                 leading -> inspect(leading.store(), node))
                         .orElseThrow(() -> new ApiError(503, "only managers relay connections"));
-        if (found instanceof Map<?, ?> details && JsonObject.of(details).find("Status", "Addr") instanceof String address
+        if (found instanceof Map<?, ?> details
+                && JsonObject.of(details).find("Status", "Addr") instanceof String address
                 && !address.isEmpty()) {
             return address;
         }

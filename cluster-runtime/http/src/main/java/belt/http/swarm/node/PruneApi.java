@@ -91,7 +91,8 @@ public record PruneApi(Engine engine, Needs needs, InstantSource clock) {
         exchange.send(
                 200,
                 "application/json",
-                JsonBodies.document(JsonObject.empty().put(removed, member).put(reclaimed, "SpaceReclaimed")));
+                JsonBodies.document(
+                        JsonObject.empty().put(removed, member).put(reclaimed, "SpaceReclaimed")));
     }
 
     private List<Object> containers(EnginePrune prune) throws IOException {
