@@ -103,7 +103,7 @@ class LabelsAndSecretsTest {
                             "null",
                             "a\tb\tc",
                             "{\"seen\":9223372036854775807,\"autoscale\":{\"idle\":\"soon\"}}",
-                            "{\"seen\":null,\"machines\":[{\"min\":99999999999}]}")) {
+                            "{\"seen\":[],\"machines\":[{\"min\":99999999999}]}")) {
                 assertThat(find(key, text)).as(text).isEmpty();
             }
         }

@@ -31,13 +31,15 @@ class JsonObjectTest {
         assertThat(second.number("n")).isZero();
         assertThat(second.text("s")).isEmpty();
         assertThat(second.textOr("other", "x")).isEqualTo("other");
-        assertThat(reported).containsExactly("result.all[1].n INTEGER 1.5", "result.all[1].s TEXT 7");
+        assertThat(reported)
+                .containsExactly("result.all[1].n INTEGER 1.5", "result.all[1].s TEXT 7");
     }
 
     @Test
     void goWritesAnEmptyListAsNull() throws IOException {
         var seen = new ArrayList<JsonObject>();
-        JsonObject.forEach(new ByteArrayInputStream("null\n".getBytes(StandardCharsets.UTF_8)), seen::add);
+        JsonObject.forEach(
+                new ByteArrayInputStream("null\n".getBytes(StandardCharsets.UTF_8)), seen::add);
         assertThat(seen).isEmpty();
     }
 }
