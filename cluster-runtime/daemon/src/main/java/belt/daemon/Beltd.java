@@ -54,9 +54,9 @@ public final class Beltd {
         }
         try {
             configureLibraries();
+            NativeCrypto.register();
             if (train) {
                 configureLogging("info");
-                NativeCrypto.register();
                 Training.run();
                 return STOPPED;
             }
@@ -66,7 +66,6 @@ public final class Beltd {
             if (release) {
                 return releaseProjects(config);
             }
-            NativeCrypto.register();
             return Daemon.runUntilStopped(config);
         } catch (BeltException e) {
             report(e);

@@ -2,24 +2,19 @@ package belt.daemon;
 
 import java.security.Security;
 import org.conscrypt.Conscrypt;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
-/// Registers BoringSSL's signatures and ciphers, which `belt.pki` uses when they are there. As the last provider, so that nothing
-/// else changes, except that TLS handshakes use its ECDSA. Public for the simulator.
+/// Makes BoringSSL, through Conscrypt, the provider of what a join or a snapshot spends its time on. The JDK's code for
+/// it is ten times slower until the optimizing compiler has reached it. Public for the simulator.
 public final class NativeCrypto {
-    private static final Logger LOG = LoggerFactory.getLogger(NativeCrypto.class);
+    /// TLS calls its cipher `AES/GCM/NoPadding`, and so keeps the JDK's.
+    private static final String PREFERRED =
+            "Signature.SHA256withECDSA:Conscrypt, KeyPairGenerator.EC:Conscrypt, Cipher.AES_256/GCM/NoPadding:Conscrypt";
 
     private NativeCrypto() {}
 
-    /// Does nothing but log the reason if there is no library for this machine.
+    /// Must run before the process uses any cryptography, because the JDK reads the preferences once.
     public static void register() {
-        try {
-            var conscrypt = Conscrypt.newProvider();
-            Security.addProvider(conscrypt);
-            Security.insertProviderAt(new NativeSignatures(conscrypt), 1);
-        } catch (LinkageError | RuntimeException e) {
-            LOG.info("signatures by the JDK, which are slower: {}", e.toString());
-        }
+        Security.setProperty("jdk.security.provider.preferred", PREFERRED);
+        Security.addProvider(Conscrypt.newProvider());
     }
 }

@@ -65,7 +65,6 @@ public final class Authority {
 
     private final X509Certificate certificate;
     private final PrivateKey key;
-    private final PrivateKey signingKey;
     private final InstantSource clock;
     private final X500Name issuer;
     private final Extension keyIdentifier;
@@ -74,7 +73,6 @@ public final class Authority {
     Authority(X509Certificate certificate, PrivateKey key, InstantSource clock) {
         this.certificate = certificate;
         this.key = key;
-        this.signingKey = Ecdsa.prepared(key);
         this.clock = clock;
         this.issuer = X500Name.getInstance(certificate.getSubjectX500Principal().getEncoded());
         this.keyIdentifier =
@@ -171,7 +169,7 @@ public final class Authority {
             throw new BeltException.Bug("cannot lay out a certificate", e);
         }
         return new IssuedCertificate(
-                Pem.block("CERTIFICATE", signed(builder, signingKey)), until, owner);
+                Pem.block("CERTIFICATE", signed(builder, key)), until, owner);
     }
 
     /// A request to certify this authority's key, in PEM.

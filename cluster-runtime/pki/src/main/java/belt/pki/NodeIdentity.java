@@ -64,12 +64,7 @@ public record NodeIdentity(Member member, Credentials credentials, List<X509Cert
 
     private boolean isSignedBy(PublicKey key) {
         try {
-            String provider = Ecdsa.nativeProvider().orElse("");
-            if (provider.isEmpty()) {
-                credentials.certificate().verify(key);
-            } else {
-                credentials.certificate().verify(key, provider);
-            }
+            credentials.certificate().verify(key);
             return true;
         } catch (GeneralSecurityException e) {
             return false;

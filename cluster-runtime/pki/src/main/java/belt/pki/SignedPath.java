@@ -85,7 +85,6 @@ public final class SignedPath {
             var parameters = new PKIXParameters(anchors(roots));
             parameters.setRevocationEnabled(false);
             parameters.setDate(Date.from(at));
-            Ecdsa.nativeProvider().ifPresent(parameters::setSigProvider);
             CertPathValidator.getInstance("PKIX")
                     .validate(
                             CertificateFactory.getInstance("X.509").generateCertPath(path),

@@ -26,7 +26,7 @@ final class SigningRequest {
             new AlgorithmIdentifier(
                     X9ObjectIdentifiers.id_ecPublicKey, X9ObjectIdentifiers.prime256v1);
 
-    /// The first byte of a point with both coordinates. BoringSSL reads compressed ones too, the JDK does not.
+    /// The first byte of a point with both coordinates. The JDK reads no compressed ones.
     private static final byte UNCOMPRESSED = 4;
 
     private SigningRequest() {}

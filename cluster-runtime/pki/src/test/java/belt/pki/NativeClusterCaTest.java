@@ -10,7 +10,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
 class NativeClusterCaTest extends ClusterCaTest {
     @Test
     void usesTheNativeProvider() {
-        assertThat(Ecdsa.nativeProvider()).hasValue("Conscrypt");
         assertThat(Ecdsa.newKeyPair().getPrivate().getClass().getName())
                 .startsWith("org.conscrypt.");
     }

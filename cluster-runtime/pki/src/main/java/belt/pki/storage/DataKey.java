@@ -3,7 +3,6 @@ package belt.pki.storage;
 import belt.core.BeltException;
 import belt.core.Bytes;
 import belt.core.Secret;
-import belt.pki.CryptoProvider;
 import belt.pki.PkiProblem;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
@@ -24,12 +23,13 @@ import javax.crypto.spec.SecretKeySpec;
 /// After a rotation it is a key ring: the first key encrypts, and all keys decrypt.
 public final class DataKey {
     private static final String SEPARATOR = ",";
-    private static final String CIPHER = "AES/GCM/NoPadding";
+    private static final String CIPHER = "AES_256/GCM/NoPadding";
     private static final int KEY_BYTES = 32;
     private static final int NONCE_BYTES = 12;
     private static final int TAG_BITS = 128;
 
-    /// The native provider copies its input and output. The other one takes seconds for a large snapshot.
+    /// `beltd` prefers a native cipher, which copies its input and output. The JDK's does not, but takes seconds for a
+    /// large snapshot.
     private static final long MAX_NATIVE_BYTES =
             Math.max(4 << 20, Runtime.getRuntime().maxMemory() / 12);
 
@@ -140,10 +140,7 @@ public final class DataKey {
     private static Cipher cipher(
             SecretKeySpec key, int mode, byte[] nonce, String owner, int length)
             throws GeneralSecurityException {
-        Provider fast =
-                length <= MAX_NATIVE_BYTES ? CryptoProvider.findNative().orElse(null) : null;
-        Cipher cipher =
-                fast == null ? Cipher.getInstance(CIPHER) : Cipher.getInstance(CIPHER, fast);
+        Cipher cipher = length <= MAX_NATIVE_BYTES ? Cipher.getInstance(CIPHER) : Cipher.getInstance(CIPHER, "SunJCE");
         cipher.init(mode, key, new GCMParameterSpec(TAG_BITS, nonce, 0, NONCE_BYTES));
         cipher.updateAAD(owner.getBytes(StandardCharsets.UTF_8));
         return cipher;

@@ -1,0 +1,90 @@
+package belt.daemon;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import belt.core.RandomId;
+import belt.pki.CertificateRequest;
+import belt.pki.CertificateRole;
+import belt.pki.ClusterCa;
+import belt.pki.Member;
+import belt.pki.tls.TlsContexts;
+import java.net.InetAddress;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.security.KeyPairGenerator;
+import java.security.Signature;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.concurrent.FutureTask;
+import javax.crypto.Cipher;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLParameters;
+import javax.net.ssl.SSLServerSocket;
+import javax.net.ssl.SSLSocket;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/// Runs in a JVM of its own, because the JDK reads its preferences once.
+@Tag("slow")
+class NativeCryptoTest {
+    @Test
+    void replacesOnlyItsThreeAlgorithmsAndTheJdksTlsWorksWithThem() throws Exception {
+        Process java =
+                new ProcessBuilder(
+                                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                                "-XX:TieredStopAtLevel=1",
+                                "--enable-native-access=ALL-UNNAMED",
+                                "-cp",
+                                System.getProperty("java.class.path"),
+                                Registered.class.getName())
+                        .redirectErrorStream(true)
+                        .start();
+        String output = new String(java.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertThat(java.waitFor()).as(output).isZero();
+    }
+
+    static final class Registered {
+        public static void main(String[] args) throws Exception {
+            NativeCrypto.register();
+            assertThat(
+                            List.of(
+                                    Signature.getInstance("SHA256withECDSA").getProvider().getName(),
+                                    KeyPairGenerator.getInstance("EC").getProvider().getName(),
+                                    Cipher.getInstance("AES_256/GCM/NoPadding").getProvider().getName(),
+                                    Cipher.getInstance("AES/GCM/NoPadding").getProvider().getName(),
+                                    SSLContext.getInstance("TLS").getProvider().getName()))
+                    .containsExactly("Conscrypt", "Conscrypt", "Conscrypt", "SunJCE", "SunJSSE");
+
+            var ca = ClusterCa.create(InstantSource.system());
+            var request = CertificateRequest.create();
+            var member = new Member(RandomId.next(), CertificateRole.MANAGER, RandomId.next());
+            var issued = ca.issue(request.publicKey(), member, List.of("127.0.0.1"), ClusterCa.DEFAULT_VALIDITY);
+            var node = request.identity(issued.pem(), ca.rootPem());
+            for (String protocol : List.of("TLSv1.2", "TLSv1.3")) {
+                for (String group : List.of("x25519", "secp256r1", "secp384r1", "secp521r1")) {
+                    var parameters = new SSLParameters(null, new String[] {protocol});
+                    parameters.setNamedGroups(List.of(group, "secp256r1").stream().distinct().toArray(String[]::new));
+                    connect(TlsContexts.client(node.credentials(), node.roots()), parameters);
+                }
+            }
+        }
+
+        private static void connect(SSLContext tls, SSLParameters parameters) throws Exception {
+            InetAddress here = InetAddress.getLoopbackAddress();
+            try (var server = (SSLServerSocket) tls.getServerSocketFactory().createServerSocket(0, 1, here);
+                    var client = (SSLSocket) tls.getSocketFactory().createSocket(here, server.getLocalPort())) {
+                server.setNeedClientAuth(true);
+                var received =
+                        new FutureTask<>(() -> {
+                            try (var accepted = server.accept()) {
+                                return accepted.getInputStream().read();
+                            }
+                        });
+                Thread.startVirtualThread(received);
+                client.setSSLParameters(parameters);
+                client.getOutputStream().write(7);
+                assertThat(received.get()).isEqualTo(7);
+            }
+        }
+    }
+}
