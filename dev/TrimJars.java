@@ -17,11 +17,27 @@ import java.util.zip.ZipOutputStream;
 /// bundle: `TrimJars.java ARCH TARGET-FOLDER JAR…`, ARCH as `uname -m` prints it.
 public final class TrimJars {
     private static final List<String> NATIVE = List.of(".so", ".dll", ".dylib", ".jnilib", ".a");
+    private static final String UNPACKED = "META-INF/native/";
 
     public static void main(String[] args) throws IOException {
         for (int i = 2; i < args.length; i++) {
             Path jar = Path.of(args[i]);
             copy(jar, Path.of(args[1]).resolve(jar.getFileName()), args[0]);
+            unpackLibraries(jar, Path.of(args[1]), args[0]);
+        }
+    }
+
+    /// Conscrypt and Netty would unpack these at every start, which fails on a full disk or with `noexec`.
+    private static void unpackLibraries(Path from, Path folder, String arch) throws IOException {
+        try (var jar = new ZipFile(from.toFile())) {
+            for (ZipEntry entry : jar.stream().toList()) {
+                String name = entry.getName();
+                if (name.startsWith(UNPACKED) && name.endsWith(".so") && isFor(name, arch)) {
+                    try (var in = jar.getInputStream(entry)) {
+                        Files.copy(in, folder.resolve(name.substring(UNPACKED.length())));
+                    }
+                }
+            }
         }
     }
 
@@ -60,7 +76,6 @@ public final class TrimJars {
         zip.closeEntry();
     }
 
-    /// File or folder names of native libraries vary in spelling: linux-x86-64, linux_x86_64, epoll_x86_64.
     static boolean wanted(String name, String arch) {
         if (name.matches("META-INF/[^/]+\\.(SF|RSA|DSA|EC)")) {
             return false;
@@ -83,6 +98,11 @@ public final class TrimJars {
         if (name.startsWith("org/sqlite/")) {
             return name.startsWith("org/sqlite/native/Linux/" + arch + "/");
         }
+        return !name.startsWith(UNPACKED) && isFor(name, arch);
+    }
+
+    /// File or folder names of native libraries vary in spelling: linux-x86-64, linux_x86_64, epoll_x86_64.
+    private static boolean isFor(String name, String arch) {
         String plain = name.toLowerCase(Locale.ROOT).replace('_', '-');
         boolean foreign =
                 List.of("win", "osx", "macos", "darwin", "kqueue", "sunos", "bsd", "aix").stream()
