@@ -93,8 +93,6 @@
     <version.conscrypt>2.9.0</version.conscrypt>
     <version.junit>6.1.3</version.junit>
     <version.netty>4.2.21.Final</version.netty>
-    <!-- exactly the version that Netty's own BOM names: another one fails at the first handshake only -->
-    <version.tcnative>2.0.85.Final</version.tcnative>
     <version.nullaway>0.14.3</version.nullaway>
     <version.pebble>4.1.2</version.pebble>
     <version.picocli>4.7.7</version.picocli>
@@ -163,9 +161,6 @@
       <dependency><groupId>org.eclipse.jetty</groupId><artifactId>jetty-unixdomain-server</artifactId><version>${version.jetty}</version></dependency>
       <dependency><groupId>io.netty</groupId><artifactId>netty-codec-http</artifactId><version>${version.netty}</version></dependency>
       <dependency><groupId>io.netty</groupId><artifactId>netty-handler</artifactId><version>${version.netty}</version></dependency>
-      <dependency><groupId>io.netty</groupId><artifactId>netty-tcnative-classes</artifactId><version>${version.tcnative}</version></dependency>
-      <dependency><groupId>io.netty</groupId><artifactId>netty-tcnative-boringssl-static</artifactId><version>${version.tcnative}</version><classifier>linux-x86_64</classifier></dependency>
-      <dependency><groupId>io.netty</groupId><artifactId>netty-tcnative-boringssl-static</artifactId><version>${version.tcnative}</version><classifier>linux-aarch_64</classifier></dependency>
       <dependency><groupId>io.github.java-diff-utils</groupId><artifactId>java-diff-utils</artifactId><version>${version.java-diff-utils}</version></dependency>
       <dependency><groupId>dnsjava</groupId><artifactId>dnsjava</artifactId><version>${version.dnsjava}</version></dependency>
       <dependency><groupId>com.github.docker-java</groupId><artifactId>docker-java-transport-httpclient5</artifactId><version>${version.docker-java}</version></dependency>

@@ -32,7 +32,8 @@ public final class TrimJars {
         try (var jar = new ZipFile(from.toFile())) {
             for (ZipEntry entry : jar.stream().toList()) {
                 String name = entry.getName();
-                if (name.startsWith(UNPACKED) && name.endsWith(".so") && isFor(name, arch)) {
+                if (name.startsWith(UNPACKED) && name.endsWith(".so") && isFor(name, arch)
+                        && !name.contains("tcnative")) { // Ratis uses the JDK's TLS
                     try (var in = jar.getInputStream(entry)) {
                         Files.copy(in, folder.resolve(name.substring(UNPACKED.length())));
                     }

@@ -15,8 +15,6 @@
     <dependency><groupId>belt</groupId><artifactId>belt-pki</artifactId></dependency>
     <dependency><groupId>io.netty</groupId><artifactId>netty-codec-http</artifactId></dependency>
     <dependency><groupId>io.netty</groupId><artifactId>netty-handler</artifactId></dependency>
-    <dependency><groupId>io.netty</groupId><artifactId>netty-tcnative-boringssl-static</artifactId><classifier>linux-x86_64</classifier></dependency>
-    <dependency><groupId>io.netty</groupId><artifactId>netty-tcnative-classes</artifactId></dependency>
     <dependency><groupId>belt</groupId><artifactId>belt-core</artifactId><type>test-jar</type><scope>test</scope></dependency>
   </dependencies>
 </project>

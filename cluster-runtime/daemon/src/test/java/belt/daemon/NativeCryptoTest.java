@@ -8,12 +8,14 @@ import belt.pki.CertificateRole;
 import belt.pki.ClusterCa;
 import belt.pki.Member;
 import belt.pki.tls.TlsContexts;
+import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.KeyPairGenerator;
 import java.security.Signature;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.FutureTask;
 import javax.crypto.Cipher;
@@ -21,24 +23,48 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLServerSocket;
 import javax.net.ssl.SSLSocket;
+import org.conscrypt.Conscrypt;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
 
 /// Runs in a JVM of its own, because the JDK reads its preferences once.
 @Tag("slow")
+@EnabledOnOs(OS.LINUX)
 class NativeCryptoTest {
+    /// The library is packaged as in the bundle, and there is no directory to unpack it to.
     @Test
-    void replacesOnlyItsThreeAlgorithmsAndTheJdksTlsWorksWithThem() throws Exception {
-        Process java =
-                new ProcessBuilder(
-                                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                                "-XX:TieredStopAtLevel=1",
-                                "--enable-native-access=ALL-UNNAMED",
-                                "-cp",
-                                System.getProperty("java.class.path"),
-                                Registered.class.getName())
-                        .redirectErrorStream(true)
-                        .start();
+    void replacesOnlyItsThreeAlgorithmsAndTheJdksTlsWorksWithThem(@TempDir Path lib)
+            throws Exception {
+        Path jar =
+                Path.of(
+                        Conscrypt.class
+                                .getProtectionDomain()
+                                .getCodeSource()
+                                .getLocation()
+                                .toURI());
+        String arch = System.getProperty("os.arch").replace("amd64", "x86_64");
+        java("../../dev/TrimJars.java", arch, lib.toString(), jar.toString());
+        java(
+                "--enable-native-access=ALL-UNNAMED",
+                "-Djava.library.path=" + lib,
+                "-Dorg.conscrypt.native.workdir=/dev/null",
+                "-cp",
+                System.getProperty("java.class.path")
+                        .replace(jar.toString(), lib.resolve(jar.getFileName()).toString()),
+                Registered.class.getName());
+    }
+
+    private static void java(String... arguments) throws IOException, InterruptedException {
+        var command =
+                new ArrayList<>(
+                        List.of(
+                                System.getProperty("java.home") + "/bin/java",
+                                "-XX:TieredStopAtLevel=1"));
+        command.addAll(List.of(arguments));
+        Process java = new ProcessBuilder(command).redirectErrorStream(true).start();
         String output = new String(java.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertThat(java.waitFor()).as(output).isZero();
     }
@@ -48,9 +74,13 @@ class NativeCryptoTest {
             NativeCrypto.register();
             assertThat(
                             List.of(
-                                    Signature.getInstance("SHA256withECDSA").getProvider().getName(),
+                                    Signature.getInstance("SHA256withECDSA")
+                                            .getProvider()
+                                            .getName(),
                                     KeyPairGenerator.getInstance("EC").getProvider().getName(),
-                                    Cipher.getInstance("AES_256/GCM/NoPadding").getProvider().getName(),
+                                    Cipher.getInstance("AES_256/GCM/NoPadding")
+                                            .getProvider()
+                                            .getName(),
                                     Cipher.getInstance("AES/GCM/NoPadding").getProvider().getName(),
                                     SSLContext.getInstance("TLS").getProvider().getName()))
                     .containsExactly("Conscrypt", "Conscrypt", "Conscrypt", "SunJCE", "SunJSSE");
@@ -58,12 +88,18 @@ class NativeCryptoTest {
             var ca = ClusterCa.create(InstantSource.system());
             var request = CertificateRequest.create();
             var member = new Member(RandomId.next(), CertificateRole.MANAGER, RandomId.next());
-            var issued = ca.issue(request.publicKey(), member, List.of("127.0.0.1"), ClusterCa.DEFAULT_VALIDITY);
+            var issued =
+                    ca.issue(
+                            request.publicKey(),
+                            member,
+                            List.of("127.0.0.1"),
+                            ClusterCa.DEFAULT_VALIDITY);
             var node = request.identity(issued.pem(), ca.rootPem());
             for (String protocol : List.of("TLSv1.2", "TLSv1.3")) {
                 for (String group : List.of("x25519", "secp256r1", "secp384r1", "secp521r1")) {
                     var parameters = new SSLParameters(null, new String[] {protocol});
-                    parameters.setNamedGroups(List.of(group, "secp256r1").stream().distinct().toArray(String[]::new));
+                    parameters.setNamedGroups(
+                            List.of(group, "secp256r1").stream().distinct().toArray(String[]::new));
                     connect(TlsContexts.client(node.credentials(), node.roots()), parameters);
                 }
             }
@@ -71,8 +107,13 @@ class NativeCryptoTest {
 
         private static void connect(SSLContext tls, SSLParameters parameters) throws Exception {
             InetAddress here = InetAddress.getLoopbackAddress();
-            try (var server = (SSLServerSocket) tls.getServerSocketFactory().createServerSocket(0, 1, here);
-                    var client = (SSLSocket) tls.getSocketFactory().createSocket(here, server.getLocalPort())) {
+            try (var server =
+                            (SSLServerSocket)
+                                    tls.getServerSocketFactory().createServerSocket(0, 1, here);
+                    var client =
+                            (SSLSocket)
+                                    tls.getSocketFactory()
+                                            .createSocket(here, server.getLocalPort())) {
                 server.setNeedClientAuth(true);
                 var received =
                         new FutureTask<>(() -> {

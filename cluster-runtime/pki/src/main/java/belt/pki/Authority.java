@@ -168,8 +168,7 @@ public final class Authority {
         } catch (IOException e) {
             throw new BeltException.Bug("cannot lay out a certificate", e);
         }
-        return new IssuedCertificate(
-                Pem.block("CERTIFICATE", signed(builder, key)), until, owner);
+        return new IssuedCertificate(Pem.block("CERTIFICATE", signed(builder, key)), until, owner);
     }
 
     /// A request to certify this authority's key, in PEM.

@@ -13,7 +13,8 @@ final class NativeProvider implements BeforeAllCallback, AfterAllCallback {
     public void beforeAll(ExtensionContext context) {
         Provider conscrypt = Conscrypt.newProvider();
         conscrypt.stringPropertyNames().stream()
-                .filter(name -> !name.matches("(Alg.Alias.)?(Signature|KeyPairGenerator|Cipher)\\..*"))
+                .filter(name ->
+                        !name.matches("(Alg.Alias.)?(Signature|KeyPairGenerator|Cipher)\\..*"))
                 .forEach(conscrypt::remove);
         Security.insertProviderAt(conscrypt, 1);
     }

@@ -12,6 +12,7 @@ import org.apache.ratis.grpc.GrpcConfigKeys;
 import org.apache.ratis.grpc.GrpcTlsConfig;
 import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.server.RaftServerConfigKeys.Log.CorruptionPolicy;
+import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslProvider;
 import org.apache.ratis.util.SizeInBytes;
 import org.apache.ratis.util.TimeDuration;
 
@@ -84,7 +85,13 @@ final class RatisProperties {
         var parameters = new Parameters();
         RaftSettings.PeerTls tls = settings.tls();
         if (tls != null) {
-            var config = new GrpcTlsConfig(tls.keys(), tls.trust(), true);
+            var config =
+                    GrpcTlsConfig.newBuilder()
+                            .setKeyManager(tls.keys())
+                            .setTrustManager(tls.trust())
+                            .setMutualTls(true)
+                            .setSslProvider(SslProvider.JDK)
+                            .build();
             GrpcConfigKeys.TLS.setConf(parameters, config);
             GrpcConfigKeys.Server.setTlsConf(parameters, config);
             GrpcConfigKeys.Admin.setTlsConf(parameters, config);

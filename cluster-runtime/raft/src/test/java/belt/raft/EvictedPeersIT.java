@@ -48,7 +48,7 @@ class EvictedPeersIT {
         var tls =
                 new RaftSettings.PeerTls(
                         CurrentKeyManager.of(current),
-                        new CheckingTrustManager(
+                        CheckingTrustManager.onEveryConnection(
                                 managers.except(peer -> evictedPeers.contains(peer.nodeId())),
                                 managers));
         return new RaftSettings(

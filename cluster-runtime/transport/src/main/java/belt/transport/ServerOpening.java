@@ -1,18 +1,12 @@
 package belt.transport;
 
-import belt.core.BeltException;
 import belt.pki.CertificateRejected;
 import belt.pki.Member;
-import belt.pki.Pem;
-import belt.pki.PkiProblem;
 import belt.pki.tls.ChainCheck;
 import io.netty.handler.ssl.ApplicationProtocolNames;
-import io.netty.handler.ssl.OpenSslSession;
 import io.netty.handler.ssl.SslHandler;
-import java.security.cert.Certificate;
-import java.security.cert.CertificateEncodingException;
 import java.security.cert.X509Certificate;
-import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import org.jspecify.annotations.Nullable;
@@ -74,23 +68,13 @@ final class ServerOpening implements StreamHandler.Opening {
         LOG.debug("stream ended: {}", cause.toString());
     }
 
-    /// Parsed from the bytes, so that the TLS session, which lives as long as the stream, stays small.
-    private static List<X509Certificate> chain(SslHandler ssl) throws CertificateRejected {
-        var session = ssl.engine().getSession();
-        if (session instanceof OpenSslSession boring && !boring.hasPeerCertificates()) {
-            return List.of(); // every joining node: spare the exception
-        }
-        var chain = new ArrayList<X509Certificate>();
+    private static List<X509Certificate> chain(SslHandler ssl) {
         try {
-            for (Certificate each : session.getPeerCertificates()) {
-                chain.add(Pem.certificate(each.getEncoded()));
-            }
-        } catch (SSLPeerUnverifiedException e) {
-            return List.of(); // it has none
-        } catch (CertificateEncodingException | BeltException e) {
-            throw new CertificateRejected(
-                    PkiProblem.UNTRUSTED, "certificate of the peer is damaged", e);
+            return Arrays.stream(ssl.engine().getSession().getPeerCertificates())
+                    .map(X509Certificate.class::cast)
+                    .toList();
+        } catch (SSLPeerUnverifiedException _) {
+            return List.of(); // a joining node has none
         }
-        return chain;
     }
 }

@@ -7,7 +7,6 @@ import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslHandler;
-import io.netty.util.ReferenceCountUtil;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.time.Duration;
@@ -33,13 +32,9 @@ public final class StreamClient implements AutoCloseable {
     private final Map<String, NettyStream> identified = new ConcurrentHashMap<>();
 
     public StreamClient(EventLoops loops, StreamLimits.Buffers limits) {
-        this(loops, limits, TlsEngine.best());
-    }
-
-    StreamClient(EventLoops loops, StreamLimits.Buffers limits, TlsEngine engine) {
         this.loops = loops;
         this.limits = limits;
-        this.tls = engine.client(managers.keys(), managers.trust());
+        this.tls = StreamTls.client(managers.keys(), managers.trust());
     }
 
     /// Connects to a manager and waits until it has accepted the stream; `onOpen` has returned by then. Blocks: for
@@ -185,7 +180,5 @@ public final class StreamClient implements AutoCloseable {
 
     /// Frees the TLS context. Open streams continue until their event loops end.
     @Override
-    public void close() {
-        ReferenceCountUtil.release(tls);
-    }
+    public void close() {}
 }

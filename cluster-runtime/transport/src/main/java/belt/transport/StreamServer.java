@@ -11,7 +11,6 @@ import io.netty.channel.ChannelInitializer;
 import io.netty.channel.group.ChannelGroup;
 import io.netty.channel.group.DefaultChannelGroup;
 import io.netty.handler.ssl.SslContext;
-import io.netty.util.ReferenceCountUtil;
 import io.netty.util.concurrent.GlobalEventExecutor;
 import java.net.InetSocketAddress;
 import java.time.InstantSource;
@@ -45,12 +44,10 @@ public final class StreamServer implements AutoCloseable {
 
     private final Channel channel;
     private final ChannelGroup streams;
-    private final SslContext tls;
 
-    private StreamServer(Channel channel, ChannelGroup streams, SslContext tls) {
+    private StreamServer(Channel channel, ChannelGroup streams) {
         this.channel = channel;
         this.streams = streams;
-        this.tls = tls;
     }
 
     /// Starts to listen; connections are accepted once it returns.
@@ -63,17 +60,8 @@ public final class StreamServer implements AutoCloseable {
     /// As {@link #bind(EventLoops, Settings, StreamListener)}, and serves files to clients that request HTTP.
     public static StreamServer bind(
             EventLoops loops, Settings settings, StreamListener listener, Downloads downloads) {
-        return bind(loops, settings, listener, downloads, TlsEngine.best());
-    }
-
-    static StreamServer bind(
-            EventLoops loops,
-            Settings settings,
-            StreamListener listener,
-            Downloads downloads,
-            TlsEngine engine) {
         boolean http = !downloads.equals(Downloads.NONE);
-        var tls = engine.server(CurrentKeyManager.of(settings.identity()), http);
+        var tls = StreamTls.server(CurrentKeyManager.of(settings.identity()), http);
         var streams = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE);
         var entrance = new Entrance(settings, listener, downloads, tls, streams);
         var bound =
@@ -82,14 +70,13 @@ public final class StreamServer implements AutoCloseable {
                         .bind(settings.address())
                         .awaitUninterruptibly();
         if (!bound.isSuccess()) {
-            ReferenceCountUtil.release(tls);
             throw new BeltException.OperationFailed(
                     TransportProblem.PORT_TAKEN,
                     "cannot listen on " + settings.address() + ": " + bound.cause().getMessage(),
                     bound.cause());
         }
-        LOG.info("listening for nodes on {}, TLS by {}", bound.channel().localAddress(), engine);
-        return new StreamServer(bound.channel(), streams, tls);
+        LOG.info("listening for nodes on {}", bound.channel().localAddress());
+        return new StreamServer(bound.channel(), streams);
     }
 
     /// The port that it listens on.
@@ -107,7 +94,6 @@ public final class StreamServer implements AutoCloseable {
     public void close() {
         channel.close().awaitUninterruptibly();
         streams.close().awaitUninterruptibly(2_000);
-        ReferenceCountUtil.release(tls);
     }
 
     /// Sets up each accepted connection.

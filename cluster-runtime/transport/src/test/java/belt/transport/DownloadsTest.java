@@ -14,8 +14,6 @@ import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManagerFactory;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /// An HTTPS client that has only the cluster's root, like `curl --cacert`.
 class DownloadsTest {
@@ -39,11 +37,9 @@ class DownloadsTest {
         };
     }
 
-    private String fetch(Wire wire, TlsEngine engine, String request) throws Exception {
+    private String fetch(Wire wire, String request) throws Exception {
         var settings = StreamServer.Settings.of(Wire.anyPort(), () -> manager, Wire.CLOCK);
-        try (var server =
-                        StreamServer.bind(
-                                wire.loops, settings, new Recorder(), this::find, engine);
+        try (var server = StreamServer.bind(wire.loops, settings, new Recorder(), this::find);
                 var socket =
                         (SSLSocket)
                                 trusting()
@@ -74,13 +70,12 @@ class DownloadsTest {
                 .formatted(path, credential);
     }
 
-    @ParameterizedTest
-    @EnumSource
-    void handsAFileOutToWhoShowsTheCredential(TlsEngine engine) throws Exception {
+    @Test
+    void handsAFileOutToWhoShowsTheCredential() throws Exception {
         byte[] content = "0123456789abcdef".repeat(100_000).getBytes(StandardCharsets.US_ASCII);
         Files.write(folder.resolve("file"), content);
-        try (var wire = new Wire(engine)) {
-            String answer = fetch(wire, engine, get("/file", "open sesame"));
+        try (var wire = new Wire()) {
+            String answer = fetch(wire, get("/file", "open sesame"));
             assertThat(answer).startsWith("HTTP/1.1 200 OK\r\n");
             assertThat(answer).contains("content-length: " + content.length + "\r\n");
             assertThat(answer.substring(answer.indexOf("\r\n\r\n") + 4))
@@ -91,28 +86,25 @@ class DownloadsTest {
     @Test
     void saysWhyNot() throws Exception {
         Files.writeString(folder.resolve("file"), "secret");
-        TlsEngine engine = TlsEngine.best();
-        try (var wire = new Wire(engine)) {
-            assertThat(fetch(wire, engine, get("/file", "please")))
+        try (var wire = new Wire()) {
+            assertThat(fetch(wire, get("/file", "please")))
                     .startsWith("HTTP/1.1 401 ")
                     .endsWith("not with this credential\n")
                     .doesNotContain("secret");
-            assertThat(fetch(wire, engine, get("/other", "open sesame")))
-                    .startsWith("HTTP/1.1 404 ");
-            assertThat(fetch(wire, engine, "POST /file HTTP/1.1\r\nHost: x\r\n\r\n"))
+            assertThat(fetch(wire, get("/other", "open sesame"))).startsWith("HTTP/1.1 404 ");
+            assertThat(fetch(wire, "POST /file HTTP/1.1\r\nHost: x\r\n\r\n"))
                     .startsWith("HTTP/1.1 405 ");
-            assertThat(fetch(wire, engine, "nonsense\r\n\r\n")).startsWith("HTTP/1.1 400 ");
+            assertThat(fetch(wire, "nonsense\r\n\r\n")).startsWith("HTTP/1.1 400 ");
         }
     }
 
     @Test
     void namesAnotherServerOrAnotherTime() throws Exception {
-        TlsEngine engine = TlsEngine.best();
-        try (var wire = new Wire(engine)) {
-            assertThat(fetch(wire, engine, get("/neighbour", "open sesame")))
+        try (var wire = new Wire()) {
+            assertThat(fetch(wire, get("/neighbour", "open sesame")))
                     .startsWith("HTTP/1.1 307 ")
                     .contains("location: https://127.0.0.1/file\r\n");
-            assertThat(fetch(wire, engine, get("/later", "open sesame")))
+            assertThat(fetch(wire, get("/later", "open sesame")))
                     .startsWith("HTTP/1.1 503 ")
                     .contains("retry-after: 2\r\n");
         }
@@ -121,10 +113,8 @@ class DownloadsTest {
     @Test
     void aFileThatCannotBeReadIsAnAnswerToo() throws Exception {
         Files.createSymbolicLink(folder.resolve("file"), folder.resolve("gone"));
-        TlsEngine engine = TlsEngine.best();
-        try (var wire = new Wire(engine)) {
-            assertThat(fetch(wire, engine, get("/file", "open sesame")))
-                    .startsWith("HTTP/1.1 500 ");
+        try (var wire = new Wire()) {
+            assertThat(fetch(wire, get("/file", "open sesame"))).startsWith("HTTP/1.1 500 ");
         }
     }
 }

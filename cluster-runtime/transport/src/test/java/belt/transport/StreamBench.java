@@ -28,8 +28,8 @@ import java.util.concurrent.atomic.AtomicLong;
 /// over a stream.
 ///
 /// ```
-/// java … belt.transport.StreamBench server DIR BORINGSSL|JDK
-/// java … belt.transport.StreamBench client DIR BORINGSSL|JDK STREAMS MESSAGES
+/// java … belt.transport.StreamBench server DIR
+/// java … belt.transport.StreamBench client DIR STREAMS MESSAGES
 /// ```
 final class StreamBench {
     private static final PrintStream OUT = System.out;
@@ -62,17 +62,17 @@ final class StreamBench {
     private final Path folder;
     private final Wire wire;
 
-    private StreamBench(Path folder, TlsEngine engine) {
+    private StreamBench(Path folder) {
         this.folder = folder;
-        this.wire = new Wire(engine);
+        this.wire = new Wire();
     }
 
     public static void main(String[] args) throws Exception {
-        var bench = new StreamBench(Path.of(args[1]), TlsEngine.valueOf(args[2]));
+        var bench = new StreamBench(Path.of(args[1]));
         if (args[0].equals("server")) {
             bench.serve();
         } else {
-            bench.call(Integer.parseInt(args[3]), Integer.parseInt(args[4]));
+            bench.call(Integer.parseInt(args[2]), Integer.parseInt(args[3]));
         }
     }
 

@@ -13,8 +13,7 @@ import belt.pki.tls.CurrentIdentity;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.api.Test;
 
 /// Everything here holds with either TLS implementation.
 @Tag("slow")
@@ -23,10 +22,9 @@ class StreamTest {
     private final NodeIdentity manager = cluster.manager();
     private final NodeIdentity worker = cluster.worker();
 
-    @ParameterizedTest
-    @EnumSource
-    void carriesFramesBothWaysInOrder(TlsEngine engine) throws Exception {
-        try (var wire = new Wire(engine)) {
+    @Test
+    void carriesFramesBothWaysInOrder() throws Exception {
+        try (var wire = new Wire()) {
             var there = new Recorder();
             var here = new Recorder(StreamListener.Calls.ON_EVENT_LOOP);
             var up = wire.connect(wire.serve(manager, there), worker, here);
@@ -47,10 +45,9 @@ class StreamTest {
         }
     }
 
-    @ParameterizedTest
-    @EnumSource
-    void continuesOnAStreamOnWhichTheManagerKnowsTheNode(TlsEngine engine) throws Exception {
-        try (var wire = new Wire(engine)) {
+    @Test
+    void continuesOnAStreamOnWhichTheManagerKnowsTheNode() throws Exception {
+        try (var wire = new Wire()) {
             var there = new Recorder();
             var server = wire.serve(manager, there);
             var joining = new Recorder();
@@ -75,10 +72,9 @@ class StreamTest {
         }
     }
 
-    @ParameterizedTest
-    @EnumSource
-    void connectsAnewWhenTheKeptStreamHasEnded(TlsEngine engine) throws Exception {
-        try (var wire = new Wire(engine)) {
+    @Test
+    void connectsAnewWhenTheKeptStreamHasEnded() throws Exception {
+        try (var wire = new Wire()) {
             var there = new Recorder();
             var server = wire.serve(manager, there);
             var joining = new Recorder();
@@ -94,10 +90,9 @@ class StreamTest {
         }
     }
 
-    @ParameterizedTest
-    @EnumSource
-    void carriesLargeFrames(TlsEngine engine) throws Exception {
-        try (var wire = new Wire(engine)) {
+    @Test
+    void carriesLargeFrames() throws Exception {
+        try (var wire = new Wire()) {
             var there = new Recorder();
             var up = wire.connect(wire.serve(manager, there), worker, new Recorder());
             var large = "x".repeat(StreamLimits.Buffers.DEFAULT.frameBytes());
@@ -114,10 +109,9 @@ class StreamTest {
         }
     }
 
-    @ParameterizedTest
-    @EnumSource
-    void deliversWhatWasSentBeforeClosing(TlsEngine engine) throws Exception {
-        try (var wire = new Wire(engine)) {
+    @Test
+    void deliversWhatWasSentBeforeClosing() throws Exception {
+        try (var wire = new Wire()) {
             var there = new Recorder();
             var here = new Recorder();
             var up = wire.connect(wire.serve(manager, there), worker, here);
@@ -135,10 +129,9 @@ class StreamTest {
         }
     }
 
-    @ParameterizedTest
-    @EnumSource
-    void letsAJoinerInByItsTokenAlone(TlsEngine engine) throws Exception {
-        try (var wire = new Wire(engine)) {
+    @Test
+    void letsAJoinerInByItsTokenAlone() throws Exception {
+        try (var wire = new Wire()) {
             var there = new Recorder();
             var server = wire.serve(manager, there);
             var up = wire.join(server, cluster, new Recorder());
@@ -149,10 +142,9 @@ class StreamTest {
         }
     }
 
-    @ParameterizedTest
-    @EnumSource
-    void sendsNothingToAManagerOfAnotherCluster(TlsEngine engine) throws Exception {
-        try (var wire = new Wire(engine)) {
+    @Test
+    void sendsNothingToAManagerOfAnotherCluster() throws Exception {
+        try (var wire = new Wire()) {
             var there = new Recorder();
             var server = wire.serve(TestCluster.create().manager(), there);
             refused(
@@ -163,10 +155,9 @@ class StreamTest {
         }
     }
 
-    @ParameterizedTest
-    @EnumSource
-    void believesNoWorkerThatServes(TlsEngine engine) throws Exception {
-        try (var wire = new Wire(engine)) {
+    @Test
+    void believesNoWorkerThatServes() throws Exception {
+        try (var wire = new Wire()) {
             var server = wire.serve(worker, new Recorder());
             refused(
                     PkiProblem.WRONG_ROLE,
@@ -174,10 +165,9 @@ class StreamTest {
         }
     }
 
-    @ParameterizedTest
-    @EnumSource
-    void tellsAMemberOfAnotherClusterWhyItIsRefused(TlsEngine engine) throws Exception {
-        try (var wire = new Wire(engine)) {
+    @Test
+    void tellsAMemberOfAnotherClusterWhyItIsRefused() throws Exception {
+        try (var wire = new Wire()) {
             var there = new Recorder();
             var server = wire.serve(manager, there);
             var stranger = TestCluster.create().worker();
@@ -193,20 +183,18 @@ class StreamTest {
         }
     }
 
-    @ParameterizedTest
-    @EnumSource
-    void tellsANodeThatItsCertificateHasExpired(TlsEngine engine) throws Exception {
-        try (var wire = new Wire(engine)) {
+    @Test
+    void tellsANodeThatItsCertificateHasExpired() throws Exception {
+        try (var wire = new Wire()) {
             var server = wire.serve(manager, new Recorder());
             var old = cluster.node(CertificateRole.WORKER, Duration.ofMinutes(-5));
             refused(PkiProblem.EXPIRED, () -> wire.connect(server, old, new Recorder()));
         }
     }
 
-    @ParameterizedTest
-    @EnumSource
-    void tellsWhyTheListenerTurnsSomebodyAway(TlsEngine engine) throws Exception {
-        try (var wire = new Wire(engine)) {
+    @Test
+    void tellsWhyTheListenerTurnsSomebodyAway() throws Exception {
+        try (var wire = new Wire()) {
             var there =
                     new Recorder() {
                         @Override
@@ -223,10 +211,9 @@ class StreamTest {
         }
     }
 
-    @ParameterizedTest
-    @EnumSource
-    void usesARenewedCertificateWithoutRestart(TlsEngine engine) throws Exception {
-        try (var wire = new Wire(engine)) {
+    @Test
+    void usesARenewedCertificateWithoutRestart() throws Exception {
+        try (var wire = new Wire()) {
             var there = new Recorder();
             var serverIdentity = new CurrentIdentity(manager);
             var server =
@@ -247,10 +234,9 @@ class StreamTest {
         }
     }
 
-    @ParameterizedTest
-    @EnumSource
-    void aBlockingCallbackHoldsUpNobodyElse(TlsEngine engine) throws Exception {
-        try (var wire = new Wire(engine)) {
+    @Test
+    void aBlockingCallbackHoldsUpNobodyElse() throws Exception {
+        try (var wire = new Wire()) {
             var release = new CountDownLatch(1);
             var there =
                     new Recorder() {

@@ -15,17 +15,11 @@ final class Wire implements AutoCloseable {
     static final InstantSource CLOCK = InstantSource.system();
 
     final EventLoops loops = EventLoops.start(EventLoops.DEFAULT_THREADS);
-    private final TlsEngine engine;
     private final ArrayDeque<Runnable> open = new ArrayDeque<>();
     private final StreamClient client;
 
     Wire() {
-        this(TlsEngine.best());
-    }
-
-    Wire(TlsEngine engine) {
-        this.engine = engine;
-        this.client = new StreamClient(loops, StreamLimits.Buffers.DEFAULT, engine);
+        this.client = new StreamClient(loops, StreamLimits.Buffers.DEFAULT);
         open.push(client::close);
     }
 
@@ -42,7 +36,7 @@ final class Wire implements AutoCloseable {
     }
 
     StreamServer serve(StreamServer.Settings settings, StreamListener listener) {
-        var server = StreamServer.bind(loops, settings, listener, Downloads.NONE, engine);
+        var server = StreamServer.bind(loops, settings, listener, Downloads.NONE);
         open.push(server::close);
         return server;
     }

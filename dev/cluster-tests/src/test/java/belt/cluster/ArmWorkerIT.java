@@ -95,9 +95,9 @@ class ArmWorkerIT {
     }
 
     @Test
-    void beltdLoadsItsNativeLibraries() {
+    void beltdLoadsItsNativeLibrary() {
         assertThat(sh.ssh("arm", "cat /proc/$(pgrep -x java)/maps"))
-                .contains("netty_tcnative_linux_aarch_64", "conscrypt");
+                .contains("libconscrypt_openjdk_jni-linux-aarch_64.so");
     }
 
     private void await(String script, String expected) throws InterruptedException {

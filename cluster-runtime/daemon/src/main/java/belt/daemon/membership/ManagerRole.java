@@ -188,7 +188,7 @@ public final class ManagerRole implements AutoCloseable {
         var tls =
                 new RaftSettings.PeerTls(
                         CurrentKeyManager.of(identity),
-                        new CheckingTrustManager(
+                        CheckingTrustManager.onEveryConnection(
                                 owner.raftPeers(
                                         managers.except(
                                                 peer -> evictedPeers.contains(peer.nodeId()))),

@@ -6,7 +6,6 @@ import belt.core.Secret;
 import belt.pki.PkiProblem;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
-import java.security.Provider;
 import java.security.SecureRandom;
 import java.util.Base64;
 import java.util.List;
@@ -140,7 +139,10 @@ public final class DataKey {
     private static Cipher cipher(
             SecretKeySpec key, int mode, byte[] nonce, String owner, int length)
             throws GeneralSecurityException {
-        Cipher cipher = length <= MAX_NATIVE_BYTES ? Cipher.getInstance(CIPHER) : Cipher.getInstance(CIPHER, "SunJCE");
+        Cipher cipher =
+                length <= MAX_NATIVE_BYTES
+                        ? Cipher.getInstance(CIPHER)
+                        : Cipher.getInstance(CIPHER, "SunJCE");
         cipher.init(mode, key, new GCMParameterSpec(TAG_BITS, nonce, 0, NONCE_BYTES));
         cipher.updateAAD(owner.getBytes(StandardCharsets.UTF_8));
         return cipher;

@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 public final class CheckingTrustManager extends X509ExtendedTrustManager {
     private final ChainCheck<?> clients;
     private final ChainCheck<?> servers;
+    private final boolean resumable;
 
     public CheckingTrustManager(ChainCheck<?> check) {
         this(check, check);
@@ -21,8 +22,19 @@ public final class CheckingTrustManager extends X509ExtendedTrustManager {
     /// @param clients checks those that connect to us
     /// @param servers checks those that we connect to
     public CheckingTrustManager(ChainCheck<?> clients, ChainCheck<?> servers) {
+        this(clients, servers, true);
+    }
+
+    private CheckingTrustManager(ChainCheck<?> clients, ChainCheck<?> servers, boolean resumable) {
         this.clients = clients;
         this.servers = servers;
+        this.resumable = resumable;
+    }
+
+    /// For a server on an `SSLEngine` that does not check its clients again: a resumed session would skip the check.
+    public static CheckingTrustManager onEveryConnection(
+            ChainCheck<?> clients, ChainCheck<?> servers) {
+        return new CheckingTrustManager(clients, servers, false);
     }
 
     @Override
@@ -46,6 +58,9 @@ public final class CheckingTrustManager extends X509ExtendedTrustManager {
             @Nullable SSLEngine engine)
             throws CertificateException {
         verify(clients, chain);
+        if (!resumable && engine != null) {
+            engine.getHandshakeSession().invalidate();
+        }
     }
 
     @Override

@@ -17,12 +17,9 @@ import org.jspecify.annotations.Nullable;
 
 /// Presents the current credentials in each handshake.
 ///
-/// JSSE and BoringSSL first ask for an alias and then, in two more calls, for the key and the chain behind it. So the
+/// JSSE first asks for an alias and then, in two more calls, for the key and the chain behind it. So the
 /// alias names the credentials themselves (by serial number), and the last few are kept: a renewal between those calls
 /// cannot pair an old key with a new certificate, and an engine may cache by alias.
-///
-/// BoringSSL asks for every key type in turn, and would present an EC key as RSA if it received one: every type but
-/// `EC` is answered with null.
 public final class CurrentKeyManager extends X509ExtendedKeyManager {
     private static final String EC = "EC";
     private static final int KEPT = 4;

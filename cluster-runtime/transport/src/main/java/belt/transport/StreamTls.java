@@ -5,8 +5,6 @@ import belt.pki.tls.TlsContexts;
 import io.netty.handler.ssl.ApplicationProtocolConfig;
 import io.netty.handler.ssl.ApplicationProtocolNames;
 import io.netty.handler.ssl.ClientAuth;
-import io.netty.handler.ssl.OpenSsl;
-import io.netty.handler.ssl.OpenSslCachingX509KeyManagerFactory;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslProvider;
@@ -17,17 +15,12 @@ import javax.net.ssl.ManagerFactoryParameters;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.X509ExtendedKeyManager;
 import javax.net.ssl.X509ExtendedTrustManager;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
-/// The TLS implementation of the streams: BoringSSL, whose handshakes cost a third of the JDK's, or the JDK's own if
-/// there is no native library for this machine. TLS 1.3 only, without host name checks. A client that requests HTTP by
-/// ALPN gets it if the server has downloads; nodes never do.
-enum TlsEngine {
-    BORINGSSL(SslProvider.OPENSSL_REFCNT),
-    JDK(SslProvider.JDK);
-
-    private static final Logger LOG = LoggerFactory.getLogger(TlsEngine.class);
+/// The TLS of the streams: version 1.3 only, without host name checks. A client that requests HTTP by ALPN gets it if the
+/// server has downloads; nodes never do.
+final class StreamTls {
+    /// No session is ever resumed, and 0 would mean no limit.
+    private static final int CACHED_SESSIONS = 1;
 
     private static final ApplicationProtocolConfig HTTP =
             new ApplicationProtocolConfig(
@@ -36,35 +29,17 @@ enum TlsEngine {
                     ApplicationProtocolConfig.SelectedListenerFailureBehavior.ACCEPT,
                     ApplicationProtocolNames.HTTP_1_1);
 
-    private final SslProvider provider;
-
-    TlsEngine(SslProvider provider) {
-        this.provider = provider;
-    }
-
-    /// BoringSSL if it can be loaded.
-    static TlsEngine best() {
-        if (OpenSsl.isAvailable()) {
-            return BORINGSSL;
-        }
-        LOG.warn(
-                "no native TLS library for this machine, handshakes cost three times as much: {}",
-                String.valueOf(OpenSsl.unavailabilityCause()));
-        return JDK;
-    }
+    private StreamTls() {}
 
     /// A context for servers, which requests the client's certificate and accepts any or none: the check follows right
     /// after the handshake, where a rejection can include its reason.
     ///
     /// @param http whether HTTP/1.1 is offered as well
-    SslContext server(X509ExtendedKeyManager keys, boolean http) {
-        var factory = new FixedKeys(keys);
+    static SslContext server(X509ExtendedKeyManager keys, boolean http) {
         try {
-            return SslContextBuilder.forServer(
-                            this == BORINGSSL
-                                    ? new OpenSslCachingX509KeyManagerFactory(factory)
-                                    : factory)
-                    .sslProvider(provider)
+            return SslContextBuilder.forServer(new FixedKeys(keys))
+                    .sslProvider(SslProvider.JDK)
+                    .sessionCacheSize(CACHED_SESSIONS)
                     .protocols(TlsContexts.PROTOCOL)
                     .clientAuth(ClientAuth.OPTIONAL)
                     .trustManager(new DeferredCertificateCheck())
@@ -76,10 +51,11 @@ enum TlsEngine {
     }
 
     /// A context for clients.
-    SslContext client(X509ExtendedKeyManager keys, X509ExtendedTrustManager trust) {
+    static SslContext client(X509ExtendedKeyManager keys, X509ExtendedTrustManager trust) {
         try {
             return SslContextBuilder.forClient()
-                    .sslProvider(provider)
+                    .sslProvider(SslProvider.JDK)
+                    .sessionCacheSize(CACHED_SESSIONS)
                     .protocols(TlsContexts.PROTOCOL)
                     .endpointIdentificationAlgorithm(null)
                     .keyManager(keys)
