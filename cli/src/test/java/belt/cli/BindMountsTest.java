@@ -210,20 +210,6 @@ class BindMountsTest {
     }
 
     @Test
-    void refusesAnOlderManager() {
-        try (ServedWorld world =
-                ServedWorld.in(
-                        folder,
-                        1,
-                        ServedCluster.settings()
-                                .machines(machine -> machine.features(List.of())))) {
-            world.run().belt(2, DEPLOY);
-            assertThat(world.run().err).contains("node1 is too old", "./site.conf", "belt upgrade");
-            assertThat(world.served().nodes().api().services().list()).isEmpty();
-        }
-    }
-
-    @Test
     void reportsConflictsAndAcceptsDataInsideADeployedBind() throws Exception {
         Path project = Files.createDirectory(folder.resolve("app"));
         Files.writeString(project.resolve("orders.json"), "[]");

@@ -11,6 +11,7 @@ import belt.daemon.testkit.Await;
 import belt.daemon.testkit.TestCluster;
 import belt.daemon.testkit.TestNode;
 import belt.model.Availability;
+import belt.model.MinimumVersion;
 import belt.model.NetworkAttachmentConfig;
 import belt.model.NetworkSpec;
 import belt.model.Node;
@@ -41,6 +42,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -149,8 +151,11 @@ class ForecastAgreementTest {
         return pick(
                 List.of(
                         List.of(),
-                        List.of(NodeDescription.FILES),
-                        List.of(NodeDescription.FILES, NodeDescription.NETWORKS),
+                        MinimumVersion.FEATURES,
+                        Stream.concat(
+                                        MinimumVersion.FEATURES.stream(),
+                                        Stream.of(NodeDescription.NETWORKS))
+                                .toList(),
                         NodeDescriber.ON_NETWORKS));
     }
 

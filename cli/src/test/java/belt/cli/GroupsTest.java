@@ -2,15 +2,15 @@ package belt.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import belt.agent.describe.NodeDescriber;
 import belt.cli.hosts.Guests;
 import belt.client.NodeSummary;
+import belt.core.BeltException;
+import belt.core.CoreProblem;
 import belt.daemon.testkit.Await;
 import belt.daemon.testkit.FakeMachine;
 import belt.daemon.testkit.TestNode;
 import belt.model.Availability;
 import belt.model.LocalVolume;
-import belt.model.NodeDescription;
 import belt.model.NodeVolumes;
 import belt.operations.machines.creation.ClusterLedger;
 import belt.operations.machines.creation.Creation;
@@ -293,10 +293,10 @@ class GroupsTest {
         restartWith(
                 "pool2",
                 machine ->
-                        machine.features(
-                                NodeDescriber.ON_NETWORKS.stream()
-                                        .filter(each -> !each.equals(NodeDescription.VOLUMES))
-                                        .toList()));
+                        machine.holding(() -> {
+                            throw new BeltException.Unreachable(
+                                    CoreProblem.DEADLINE, "the engine is not responding");
+                        }));
         var written = new AtomicBoolean();
         restartWith(
                 "pool3",

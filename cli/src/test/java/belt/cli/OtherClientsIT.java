@@ -67,7 +67,6 @@ class OtherClientsIT {
         dockerPyKeepsLabels();
         labelsCanBeRemoved();
         containerSettingsSurviveAnUpdate();
-        anOlderBeltKeepsDefaultClaims();
         beltRemovesAndUndoes();
 
         Files.writeString(
@@ -136,23 +135,6 @@ class OtherClientsIT {
                 cluster.folder().resolve("compose.yaml"), COMPOSE.replaceAll(" *routes:.*\n", ""));
         cluster.belt("stack deploy -d --resolve-image never -c compose.yaml shop");
         assertThat(labels("shop_web")).doesNotContainKey("belt.route.1.host");
-    }
-
-    /// Like belt 0.2.0, this builds a new spec and copies the `belt.yaml.*` labels of the service into it.
-    private void anOlderBeltKeepsDefaultClaims() throws Exception {
-        run(
-                """
-                /usr/bin/python3 - <<'END'
-                import docker, os
-                api = docker.APIClient(os.environ["DOCKER_HOST"], user_agent="belt")
-                task = {"ContainerSpec": {"Image": "hello"}}
-                api.create_service(task, name="old", labels={"belt.claims": "a,b", "belt.claims.default": "a"})
-                seen = api.inspect_service("old")
-                marks = {k: v for k, v in seen["Spec"]["Labels"].items() if k.startswith("belt.yaml.")}
-                api.update_service("old", seen["Version"]["Index"], task, name="old", labels=marks)
-                END
-                """);
-        assertThat(labels("old")).isEqualTo(Map.of("belt.claims", "a", "belt.claims.default", "a"));
     }
 
     private void beltRemovesAndUndoes() {

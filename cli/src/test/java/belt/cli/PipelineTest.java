@@ -27,13 +27,9 @@ class PipelineTest {
     @TempDir private Path folder;
     @TempDir private Path checkout;
     private final List<String> denied = new CopyOnWriteArrayList<>();
-    private volatile boolean olderManager;
 
     private ApiHandler recordDenials(ApiHandler api) {
         return exchange -> {
-            if (olderManager && exchange.path().endsWith("/node-volumes/live")) {
-                throw new ApiError(403, "this request needs the role admin");
-            }
             try {
                 api.answer(exchange);
             } catch (ApiError e) {
@@ -97,10 +93,6 @@ class PipelineTest {
             ci.belt(1, words(UP));
             assertThat(ci.err).contains("./html/page was not updated");
             assertThat(denied).isEmpty();
-
-            olderManager = true;
-            ci.belt(0, words(UP));
-            assertThat(ci.err).contains("cannot check whether all files");
         }
     }
 

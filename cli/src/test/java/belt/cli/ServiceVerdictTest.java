@@ -18,7 +18,6 @@ import belt.model.UpdateStatus;
 import belt.model.health.ServiceCause;
 import belt.model.health.ServiceVerdict;
 import belt.model.state.GroupPolicy;
-import belt.operations.diagnosis.dashboard.BoardFeed;
 import belt.store.Action;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -28,7 +27,6 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
@@ -351,13 +349,6 @@ class ServiceVerdictTest {
 
         run.belt(0, "dashboard", "-o", "json");
         assertThat(run.out).contains(text, remedy);
-        ClusterOverview ofOlderLeader = cluster.api().system().overview().withVerdicts(Map.of());
-        assertThat(
-                        causeIn(
-                                BoardFeed.withVerdicts(
-                                        cluster.api(), ofOlderLeader, clock.instant()),
-                                name))
-                .isEqualTo(cause);
 
         run.belt(0, "why", "-o", "json", name);
         assertThat(run.out)

@@ -6,6 +6,7 @@ import belt.core.Words;
 import belt.model.Availability;
 import belt.model.EngineDescription;
 import belt.model.Membership;
+import belt.model.MinimumVersion;
 import belt.model.NodeDescription;
 import belt.model.NodeSpec;
 import belt.model.NodeState;
@@ -21,6 +22,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Nodes and tasks for tests that need no cluster.
@@ -147,7 +149,8 @@ public final class Summaries {
                             new EngineDescription("28", Map.of(), List.of()),
                             new NodeDescription.TlsInfo("", "", ""),
                             "",
-                            features),
+                            Stream.concat(MinimumVersion.FEATURES.stream(), features.stream())
+                                    .toList()),
                     new NodeStatus(state, "", address),
                     membership,
                     standing,

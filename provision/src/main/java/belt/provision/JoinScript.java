@@ -19,7 +19,6 @@ import java.util.stream.Collectors;
 /// @param cluster the cluster's name
 /// @param places where the machines will be, at least one
 /// @param tunnels whether they need WireGuard, because the cluster has several sites or a public cluster address
-/// @param sitePeers whether the managers can redirect a download to a worker in the machine's own site, and store its SSH host key
 /// @param rootPem the cluster's root certificate
 /// @param bundles the node bundles that those managers serve, one per architecture
 /// @param engine whether it gets an engine
@@ -31,7 +30,6 @@ public record JoinScript(
         String cluster,
         List<Place> places,
         boolean tunnels,
-        boolean sitePeers,
         String rootPem,
         List<NodeBundle> bundles,
         boolean engine,
@@ -89,7 +87,6 @@ public record JoinScript(
                                 cases(),
                                 networks(),
                                 tunnels,
-                                sitePeers,
                                 bundles.stream()
                                         .map(each ->
                                                 new NodeFile.JoinScript.Bundle(

@@ -40,7 +40,6 @@ class JoinScriptTest {
                                                 .map(JoinScript.Manager::near)
                                                 .toList())),
                         false,
-                        true,
                         ROOT,
                         List.of(
                                 new NodeBundle(Path.of("x"), "a".repeat(64), "0.1.0", "x86_64"),
@@ -131,7 +130,6 @@ class JoinScriptTest {
                                         new Site("digitalocean/ams3", List.of(), true),
                                         List.of(far))),
                         true,
-                        true,
                         ROOT,
                         List.of(
                                 new NodeBundle(Path.of("x"), "a".repeat(64), "0.1.0", "x86_64"),
@@ -215,7 +213,6 @@ class JoinScriptTest {
                 new JoinScript(
                                 "demo",
                                 places,
-                                true,
                                 true,
                                 ROOT,
                                 List.of(

@@ -245,7 +245,6 @@ public sealed interface NodeFile {
     /// @param cluster the cluster's name
     /// @param places what depends on the region of a call
     /// @param networks the ranges that select the place, separated by blanks; empty if the region does
-    /// @param sitePeers whether downloads name the machine's site
     /// @param tunnels whether the machine needs WireGuard
     /// @param bundles the node bundles that managers serve
     /// @param kernel the kernel settings
@@ -257,7 +256,6 @@ public sealed interface NodeFile {
             List<Place> places,
             String networks,
             boolean tunnels,
-            boolean sitePeers,
             List<Bundle> bundles,
             Kernel kernel,
             String rootPem,
@@ -339,7 +337,6 @@ public sealed interface NodeFile {
             all.put("sited", places.stream().anyMatch(p -> !p.site().isEmpty()));
             all.put("tunnels", tunnels);
             all.put("networks", networks);
-            all.put("sitePeers", sitePeers);
             all.put("version", bundles.getFirst().version());
             all.put(
                     "bundles",

@@ -7,7 +7,7 @@ import java.util.Objects;
 
 /// What this build of belt is.
 public final class Build {
-    /// Version as in the root pom, for example `0.2.0`.
+    /// Version as in the root pom, for example `1.2.0`.
     public static final String VERSION = resource();
 
     private Build() {}
@@ -18,7 +18,7 @@ public final class Build {
         return System.getProperty("belt.commit", "");
     }
 
-    /// The version with the commit, `0.2.0+d35f5234`.
+    /// The version with the commit, `1.2.0+d35f5234`.
     public static String text() {
         return commit().isEmpty() ? VERSION : VERSION + "+" + commit();
     }

@@ -2,6 +2,7 @@ package belt.cli.fake;
 
 import belt.core.json.JsonObject;
 import belt.model.ContainerFeatures;
+import belt.model.MinimumVersion;
 import belt.model.state.OperationRecord;
 import belt.pki.OperatorCa;
 import com.sun.net.httpserver.HttpExchange;
@@ -170,6 +171,13 @@ public final class CannedApi implements AutoCloseable {
                 """
                 [{"Name":"data","SizeBytes":1048576,"SizeAgeSeconds":0,"FreeBytes":1073741824}]\
                 """);
+        answers.put("/belt/v1/reserved-ports", "{}");
+        answers.put("/belt/v1/task-budget", "{\"Limit\":100000,\"Nodes\":2}");
+        answers.put("/belt/v1/sessions/missing", "{}");
+        answers.put("/belt/v1/trial", "{}");
+        answers.put("/belt/v1/volume-backups", "[]");
+        answers.put("/belt/v1/node-volumes", "[]");
+        answers.put("/belt/v1/node-volumes/live", "[{\"NodeID\":\"n1\"},{\"NodeID\":\"n2\"}]");
         answers.put("/events", "");
         String spec = WEB.substring(WEB.indexOf("\"Spec\":") + 7, WEB.indexOf(",\"PreviousSpec\""));
         answers.put(
@@ -192,7 +200,7 @@ public final class CannedApi implements AutoCloseable {
                         ? ",\"ManagerStatus\":{\"Leader\":true,\"Reachability\":\"reachable\"}"
                         : "";
         return """
-        {"ID":"%s","Version":{"Index":3},"Spec":{"Role":"%s","Availability":"active","Labels":{"on":"%s"}},"Description":{"Hostname":"%s","TLSInfo":{"TrustRoot":"ROOT"}},
+        {"ID":"%s","Version":{"Index":3},"Spec":{"Role":"%s","Availability":"active","Labels":{"on":"%s"}},"Description":{"Hostname":"%s","BeltRoutes":true,"BeltVolumes":true,"TLSInfo":{"TrustRoot":"ROOT"}},
         "Status":{"State":"ready"}%s}\
         """
                 .formatted(id, role, name, name, manager);
@@ -347,7 +355,7 @@ public final class CannedApi implements AutoCloseable {
             return;
         }
         exchange.getRequestBody().readAllBytes();
-        if (path.startsWith("/belt/v1/mirror")) { // as a manager of release 0.1
+        if (path.startsWith("/belt/v1/mirror")) { // commands then use the local directory alone
             reply(exchange, 404, "{\"message\":\"page not found\"}");
         } else if (!method.equals("GET")) {
             synchronized (this) {
@@ -363,7 +371,7 @@ public final class CannedApi implements AutoCloseable {
                     List.of("/swarm/init", "/belt/v1/restore").contains(path) ? "\"n3\"" : made);
         } else if (path.equals("/_ping")) {
             exchange.getResponseHeaders().set("Swarm", standing);
-            exchange.getResponseHeaders().set("Belt-Version", "0.1.0");
+            exchange.getResponseHeaders().set("Belt-Version", MinimumVersion.TEXT);
             if (leaderless.contains(node)) {
                 exchange.getResponseHeaders().set("Belt-Leader", "none");
             }

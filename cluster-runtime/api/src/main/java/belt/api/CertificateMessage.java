@@ -48,8 +48,8 @@ public sealed interface CertificateMessage extends Message {
     record RecoverRequest(String request, String certificate, Bytes signature)
             implements CertificateMessage {}
 
-    /// ↑ Identifies the certificate that the node has stored. Answered with the node's own {@link MemberStatus}, which shows that the leader
-    /// supports {@link MemberQuery}.
+    /// ↑ Identifies the certificate that the node has stored. Answered with the node's own {@link MemberStatus}, for which nodes of
+    /// 0.4.0 wait before they send a {@link MemberQuery}.
     ///
     /// @param digest its SHA-256
     record CertificateReport(Instant notBefore, String digest) implements CertificateMessage {}

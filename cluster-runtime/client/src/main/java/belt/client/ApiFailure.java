@@ -25,6 +25,8 @@ final class ApiFailure {
     /// The API sends this for compatibility with Swarm. It tells an operator nothing.
     private static final String RPC_PREFIX = "rpc error: code = \\w+ desc = ";
 
+    private static final String NO_ROUTE = "page not found";
+
     private ApiFailure() {}
 
     static BeltException of(int status, byte[] body, String place) {
@@ -43,7 +45,14 @@ final class ApiFailure {
         return switch (status) {
             case 400 -> new BeltException.InvalidInput(ClientProblem.REFUSED, said);
             case 401, 403 -> new BeltException.MissingCredentials(ClientProblem.NOT_LET_IN, said);
-            case 404 -> new BeltException.NotFound(ClientProblem.NOT_FOUND, said);
+            case 404 ->
+                    message.equals(NO_ROUTE)
+                            ? new BeltException.NotFound(
+                                            ClientProblem.NOT_UNDERSTOOD,
+                                            place
+                                                    + " does not support this request: upgrade the cluster first")
+                                    .withRemedy("belt upgrade")
+                            : new BeltException.NotFound(ClientProblem.NOT_FOUND, said);
             case 409 ->
                     new BeltException.Conflict(
                             said.contains(OUT_OF_SEQUENCE)

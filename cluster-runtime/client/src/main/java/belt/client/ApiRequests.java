@@ -195,20 +195,6 @@ final class ApiRequests {
         }
     }
 
-    /// Makes a request that older versions do not have, and reports their 404 as a version problem.
-    <T> T requireSupport(Supplier<T> read) {
-        try {
-            return read.get();
-        } catch (BeltException.NotFound e) {
-            throw new BeltException.OperationFailed(
-                            ClientProblem.NOT_UNDERSTOOD,
-                            place()
-                                    + " does not support this request: its beltd is older than belt",
-                            e)
-                    .withRemedy("belt version --nodes");
-        }
-    }
-
     /// Each version conflict means that another change succeeded, so limiting the attempts is sufficient.
     static <T> T retried(Supplier<T> change) {
         for (int left = MAX_ATTEMPTS - 1; ; left--) {

@@ -31,7 +31,7 @@ public final class BindClient {
         this.api = api;
     }
 
-    /// The files in a pinned image; empty if it is lost, or if the node is too old.
+    /// The files in a pinned image; empty if it is lost.
     public Optional<FileIndex> findIndex(String image) {
         return find("/index", Map.of("image", image), FileIndex.class);
     }
@@ -39,12 +39,11 @@ public final class BindClient {
     /// The layers that an upload to this node must contain.
     public Set<String> missingLayers(List<String> layers) {
         byte[] request = String.join("\n", layers).getBytes(StandardCharsets.UTF_8);
-        byte[] response =
-                api.requireSupport(() -> api.send("POST", PATH + "/missing", request).body());
+        byte[] response = api.send("POST", PATH + "/missing", request).body();
         return new String(response, StandardCharsets.UTF_8).lines().collect(Collectors.toSet());
     }
 
-    /// The files that were written since a container was created, but at most `age` ago; empty if the node is too old.
+    /// The files that were written since a container was created, but at most `age` ago; empty if the volume is gone.
     public Optional<WrittenFiles> findWritten(
             String volume, String subpath, String container, Duration age) {
         return find(

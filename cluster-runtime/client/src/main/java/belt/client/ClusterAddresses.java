@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 /// Where nodes and services are reached.
 ///
 /// @param nodes by node id; the public address if the node reports one
-/// @param ports by service name; an older leader sends none
+/// @param ports by service name; a leader of 0.4.0 sends none
 public record ClusterAddresses(Map<String, String> nodes, Map<String, List<Port>> ports) {
     public static final ClusterAddresses NONE = new ClusterAddresses(Map.of(), Map.of());
 

@@ -86,7 +86,7 @@ public final class ClusterClient implements AutoCloseable {
     ///
     /// @param membership `inactive`, `pending`, `error`, `locked`, `active/worker`, `active/manager`
     /// @param leaderless whether it is a manager without a known leader
-    /// @param version its beltd's; empty if that is too old to report it
+    /// @param version its beltd's
     public record Standing(String membership, boolean leaderless, String version) {
         public boolean manager() {
             return membership.equals("active/manager");

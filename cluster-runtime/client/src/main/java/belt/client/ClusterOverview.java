@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /// What a dashboard shows of the cluster.
 ///
 /// @param samples of the last hour, the oldest first
-/// @param verdicts by service name; an older leader sends none
+/// @param verdicts by service name
 public record ClusterOverview(
         List<Node> nodes,
         List<Service> services,
@@ -40,7 +40,7 @@ public record ClusterOverview(
         verdicts = Map.copyOf(verdicts);
     }
 
-    /// What an older leader reports.
+    /// Without verdicts and addresses.
     public ClusterOverview(List<Node> nodes, List<Service> services, List<Sample> samples) {
         this(
                 nodes,

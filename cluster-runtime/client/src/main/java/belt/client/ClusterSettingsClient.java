@@ -2,7 +2,6 @@ package belt.client;
 
 import static belt.client.ApiRequests.retried;
 
-import belt.core.BeltException;
 import belt.core.Secret;
 import belt.core.json.JsonObject;
 import belt.model.ClusterSpec;
@@ -36,10 +35,7 @@ public final class ClusterSettingsClient {
         try {
             return String.valueOf(
                     JsonObject.parseAny(
-                            (trial
-                                            ? api.requireSupport(() ->
-                                                    api.send("POST", "/belt/v1/trial", backup))
-                                            : api.send("POST", "/belt/v1/restore", backup))
+                            api.send("POST", trial ? "/belt/v1/trial" : "/belt/v1/restore", backup)
                                     .body()));
         } catch (IOException e) {
             throw api.notUnderstood(e);
@@ -48,14 +44,10 @@ public final class ClusterSettingsClient {
 
     /// Empty unless the cluster is a trial restore.
     public Optional<TrialRestore> findTrial() {
-        try {
-            JsonObject trial = api.getObject("/belt/v1/trial");
-            return trial.flag("Active")
-                    ? Optional.of(new TrialRestore(trial.texts("Suspended")))
-                    : Optional.empty();
-        } catch (BeltException.NotFound _) {
-            return Optional.empty();
-        }
+        JsonObject trial = api.getObject("/belt/v1/trial");
+        return trial.flag("Active")
+                ? Optional.of(new TrialRestore(trial.texts("Suspended")))
+                : Optional.empty();
     }
 
     /// Resumes what a trial restore has suspended.
@@ -81,19 +73,12 @@ public final class ClusterSettingsClient {
 
     /// Encrypts all secrets and configs with a new key.
     public void rotateDataKey() {
-        api.requireSupport(() -> api.post("/belt/v1/keys/secrets"));
+        api.post("/belt/v1/keys/secrets");
     }
 
     /// Adds the rotation of a key to the history.
-    ///
-    /// @return false if the manager is too old
-    public boolean recordRotation(String key) {
-        try {
-            api.post("/belt/v1/keys/rotations", JsonObject.empty().put(key, "Name"));
-            return true;
-        } catch (BeltException.NotFound _) {
-            return false;
-        }
+    public void recordRotation(String key) {
+        api.post("/belt/v1/keys/rotations", JsonObject.empty().put(key, "Name"));
     }
 
     /// Gives this manager another key for its log.
@@ -103,8 +88,7 @@ public final class ClusterSettingsClient {
     public boolean addLogKey(Secret key, boolean active) {
         JsonObject body = JsonObject.empty().put(key.reveal(), "Key").put(active, "Active");
         try {
-            return JsonObject.parse(api.requireSupport(() -> api.post("/belt/v1/keys/log", body)))
-                    .flag("Encrypted");
+            return JsonObject.parse(api.post("/belt/v1/keys/log", body)).flag("Encrypted");
         } catch (IOException e) {
             throw api.notUnderstood(e);
         }

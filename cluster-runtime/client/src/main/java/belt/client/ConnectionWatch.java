@@ -8,7 +8,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
 
-/// A second connection beside a stream whose end is not confirmed, because the node is too old or the Docker CLI reads it. If this
+/// A second connection beside a stream that the Docker CLI reads, whose end is therefore not confirmed. If this
 /// connection still works after the stream has ended, no daemon or tunnel on the way has restarted.
 /// The object's lock guards the connection.
 public final class ConnectionWatch implements AutoCloseable {

@@ -14,22 +14,15 @@ public final class HealthClient {
         this.api = api;
     }
 
-    /// Empty if the leader is too old to keep a list.
     public List<ClusterProblem> problems() {
-        return api.find("/belt/v1/problems").map(HealthClient::decode).orElse(List.of());
-    }
-
-    /// Fails if the leader is too old to keep a list.
-    public List<ClusterProblem> requireProblems() {
-        return decode(api.requireSupport(() -> api.getObject("/belt/v1/problems")));
+        return decode(api.getObject("/belt/v1/problems"));
     }
 
     /// Has the leader send a test alert.
     ///
     /// @return each receiver's error by name; empty for a success
     public Map<String, String> testAlerts() {
-        return api.object(api.requireSupport(() -> api.post("/belt/v1/alerts/test")))
-                .textMap("Errors");
+        return api.object(api.post("/belt/v1/alerts/test")).textMap("Errors");
     }
 
     static List<ClusterProblem> decode(JsonObject document) {

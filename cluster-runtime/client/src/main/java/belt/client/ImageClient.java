@@ -1,7 +1,6 @@
 package belt.client;
 
 import static belt.client.ApiRequests.NOTHING;
-import static belt.client.ApiRequests.query;
 import static belt.client.ApiRequests.registryAuth;
 import static belt.client.ApiRequests.word;
 
@@ -22,7 +21,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
@@ -49,7 +47,6 @@ public final class ImageClient {
     ///
     /// @return false while the pull is running
     /// @throws BeltException.Conflict if it has failed
-    /// @throws BeltException.NotFound if the leader is too old for this
     public boolean prefetch(String serviceId, String nodeId) {
         return api.object(
                         api.post(
@@ -62,7 +59,7 @@ public final class ImageClient {
 
     /// The images that the cluster keeps itself.
     public List<ClusterImageSummary> list() {
-        return api.requireSupport(() -> api.getList("/belt/v1/images")).stream()
+        return api.getList("/belt/v1/images").stream()
                 .map(image ->
                         new ClusterImageSummary(
                                 image.text("Digest"),
@@ -74,16 +71,19 @@ public final class ImageClient {
                 .toList();
     }
 
-    /// What this node builds with; empty if its beltd supports only {@link #buildArchive}.
-    public Optional<BuilderInfo> findBuilder() {
-        return api.find("/belt/v1/images/builder")
-                .map(info -> new BuilderInfo(info.text("Engine"), info.text("Buildx")));
+    /// What this node builds with.
+    public BuilderInfo builder() {
+        JsonObject info = api.getObject("/belt/v1/images/builder");
+        return new BuilderInfo(info.text("Engine"), info.text("Buildx"));
     }
 
-    /// Builds an image on this node, uploading only the files that it lacks. As {@link #buildArchive} otherwise.
+    /// Builds an image on this node, uploading only the files that it lacks.  The node keeps the image.
     ///
     /// @param digests those of all files of the contexts
     /// @param request gives the {@link BuildStream} with the files of some digests attached
+    /// @param output gets what the build prints, in pieces, and an empty text each second
+    /// @return its digest
+    /// @throws BeltException.OperationFailed with the engine's message if the build fails
     public String build(
             Set<String> digests, Function<Set<String>, Upload> request, Consumer<String> output) {
         JsonObject end =
@@ -115,17 +115,6 @@ public final class ImageClient {
             new String(answer, StandardCharsets.UTF_8).lines().forEach(missing::add);
         }
         return missing;
-    }
-
-    /// Builds a tar archive with the classic builder on this node, which keeps the image.
-    ///
-    /// @param options the parameters of the engine's `POST /build`
-    /// @param output gets what the build prints, in pieces, and an empty text each second
-    /// @return its digest
-    /// @throws BeltException.OperationFailed with the engine's message if the build fails
-    public String buildArchive(
-            Map<String, String> options, Upload context, Consumer<String> output) {
-        return imageWork("build" + query(options), context, Map.of(), output);
     }
 
     /// Has this node keep the image of an archive of `docker save`. As {@link #build} otherwise.
@@ -211,16 +200,12 @@ public final class ImageClient {
 
     /// On a manager: lets a node fetch a cluster image for work that is no task, such as a build.
     public void lend(String nodeId, String digest) {
-        try {
-            api.post("/belt/v1/images/lend?node=" + word(nodeId) + "&digest=" + word(digest));
-        } catch (BeltException.NotFound _) {
-            // An older manager lets every node fetch every image.
-        }
+        api.post("/belt/v1/images/lend?node=" + word(nodeId) + "&digest=" + word(digest));
     }
 
     /// Removes a name of an image on this manager only.
     public void untag(String name) {
-        api.requireSupport(() -> api.delete("/belt/v1/images/tag?image=" + word(name)));
+        api.delete("/belt/v1/images/tag?image=" + word(name));
     }
 
     private String imageWork(

@@ -81,8 +81,6 @@ public final class MembershipClient {
     }
 
     /// Frees the port on which a new worker passes its node bundle on.
-    ///
-    /// @throws BeltException.NotFound if the node is too old for this
     public void stopServingBundle() {
         api.delete("/belt/v1/bundle-server");
     }

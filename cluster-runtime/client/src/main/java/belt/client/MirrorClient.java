@@ -24,7 +24,6 @@ public final class MirrorClient {
     ///
     /// @param classes of `open`, `admin` and `keys`; the first alone needs no more than the role `read`
     /// @param since the version up to which the caller has the parts' content
-    /// @throws BeltException.NotFound if the leader is too old to keep one
     public MirrorParts read(List<String> classes, long since) {
         String path =
                 classes.equals(List.of("open"))

@@ -17,9 +17,8 @@ import java.util.List;
 /// @param addresses the node's own
 /// @param overlaps the cluster's subnets that the node also reaches by another way
 /// @param differences what others changed in the kernel, and what the kernel refuses
-/// @param disks of beltd and of the engine; empty if the node is too old to say
+/// @param disks of beltd and of the engine
 /// @param engineProblem why the engine counts as dead; empty if it does not
-/// @param knowsSites false if its beltd is too old for them
 /// @param site the name of its site; empty for the default site
 /// @param tunnels the data paths of the nodes that it reaches through its tunnel
 /// @param nameStandbyProblem why some names would not resolve while its beltd is stopped; empty if all would
@@ -37,7 +36,6 @@ public record NetworkFacts(
         List<Difference> differences,
         List<Disk> disks,
         String engineProblem,
-        boolean knowsSites,
         String site,
         List<String> tunnels,
         String nameStandbyProblem) {
@@ -111,7 +109,6 @@ public record NetworkFacts(
                         .map(each -> new Disk(each.text("Folder"), each.number("FreeBytes")))
                         .toList(),
                 facts.text("EngineProblem"),
-                facts.has("Site"),
                 facts.text("Site"),
                 facts.texts("Tunnels"),
                 facts.text("NameStandbyProblem"));

@@ -29,7 +29,7 @@ public final class NodeClient {
                 api.getList("/nodes?compact=2" + filters(filters).replace('?', '&')));
     }
 
-    /// The nodes with these host names. An older manager also returns those whose names begin with one of them.
+    /// The nodes with these host names.
     public List<NodeSummary> named(List<String> names) {
         return NodeDecoder.decodeCompact(
                 api.getList(
@@ -38,7 +38,7 @@ public final class NodeClient {
                                 + "&exact=1"));
     }
 
-    /// The nodes with this version or a later one; an older manager returns all. Becoming ready does not change a node's version.
+    /// The nodes with this version or a later one. Becoming ready does not change a node's version.
     public List<NodeSummary> listSince(long version) {
         return NodeDecoder.decodeCompact(api.getList("/nodes?compact=2&since-version=" + version));
     }

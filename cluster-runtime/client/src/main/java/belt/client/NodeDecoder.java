@@ -3,6 +3,7 @@ package belt.client;
 import belt.core.json.JsonObject;
 import belt.model.EngineDescription;
 import belt.model.Membership;
+import belt.model.MinimumVersion;
 import belt.model.NodeCondition;
 import belt.model.NodeDescription;
 import belt.model.NodeState;
@@ -84,7 +85,7 @@ final class NodeDecoder {
                         ? ApiValues.tls(json.object("TLSInfo"))
                         : previous.tls(),
                 "",
-                features(json),
+                features(json, previous),
                 List.of(),
                 "",
                 "",
@@ -122,29 +123,23 @@ final class NodeDecoder {
                         .toList());
     }
 
-    private static List<String> features(JsonObject json) {
+    private static List<String> features(JsonObject json, @Nullable NodeDescription previous) {
+        if (!json.has("BeltFeatures")) {
+            return featureFlags(json);
+        }
+        List<String> features = json.texts("BeltFeatures");
+        return features.isEmpty() && previous != null ? previous.features() : features;
+    }
+
+    /// The form in which a leader of belt 0.4.0 sends the features.
+    private static List<String> featureFlags(JsonObject json) {
         var features = new ArrayList<>(json.texts("BeltContainerFeatures"));
         features.addAll(json.texts("BeltPlacementFeatures"));
-        if (json.has("BeltMTU")) {
-            features.add(NodeDescription.SITES);
-        }
-        if (json.flag("BeltRoutes")) {
-            features.add(NodeDescription.HTTPS);
-        }
         if (json.flag("BeltTicketSpecs")) {
-            features.add(NodeDescription.TICKET_SPECS);
-        }
-        if (json.flag("BeltLacksRestic")) {
-            features.add(NodeDescription.LACKS_RESTIC);
-        }
-        if (json.flag("BeltDNS")) {
-            features.add(NodeDescription.DNS);
+            features.addAll(MinimumVersion.FEATURES);
         }
         if (json.flag("BeltImages")) {
             features.add(NodeDescription.IMAGES);
-        }
-        if (json.flag("BeltVolumes")) {
-            features.add(NodeDescription.VOLUMES);
         }
         return features;
     }

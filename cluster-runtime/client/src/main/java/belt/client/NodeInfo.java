@@ -13,7 +13,7 @@ import java.util.List;
 /// @param leader whether it is the leader
 /// @param error the reason for the state `error`; empty otherwise
 /// @param managers addresses of the managers it knows, with the cluster port
-/// @param ranges outside a cluster, its host's routes, addresses and name servers; empty from beltd 0.1
+/// @param ranges outside a cluster, its host's routes, addresses and name servers
 /// @param caller outside a cluster, the address that this request came from; empty if unknown
 public record NodeInfo(
         String version,

@@ -73,7 +73,6 @@ public final class NodeQuery<T> {
                                 (long) Double.parseDouble(line.substring(name.length()))));
     }
 
-    /// Fails with `NotFound` on a node that is too old to keep copies of volumes.
     public static NodeQuery<List<InactiveCopy>> volumeCopies() {
         return new NodeQuery<>(
                 "/belt/v1/volume-copies",

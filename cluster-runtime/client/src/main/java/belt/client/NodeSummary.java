@@ -163,34 +163,9 @@ public record NodeSummary(
         return description.publicAddress();
     }
 
-    /// Whether its beltd supports clusters of several sites.
-    public boolean knowsSites() {
-        return description.knowsSites();
-    }
-
-    /// Whether its beltd serves routes when it leads.
-    public boolean knowsRoutes() {
-        return description.knowsHttps();
-    }
-
-    /// Whether it has an engine, and a beltd that keeps the cluster's own images.
+    /// Whether it has an engine, and therefore keeps the cluster's own images.
     public boolean keepsImages() {
         return description.features().contains(NodeDescription.IMAGES);
-    }
-
-    /// Whether the node supports volume identities. Always false while the leader does not.
-    public boolean knowsVolumes() {
-        return description.knowsVolumes();
-    }
-
-    /// Whether the node accepts the role `metrics`, which came in the same release as volume identities.
-    public boolean knowsMetricsRole() {
-        return knowsVolumes();
-    }
-
-    /// Whether the node supports key rotation, which came in the same release as volume identities.
-    public boolean knowsKeyRotation() {
-        return knowsVolumes();
     }
 
     /// This manager, known to be unreachable although the leader has not noticed yet.

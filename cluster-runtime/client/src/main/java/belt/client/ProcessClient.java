@@ -35,9 +35,6 @@ public final class ProcessClient {
     /// The engine may close the output shortly before it records the exit code.
     private static final Duration EXIT_TIMEOUT = Duration.ofSeconds(10);
 
-    /// Without a confirmed end, a process that continues is the sign of a lost connection.
-    private static final Duration UNCONFIRMED_EXIT_TIMEOUT = Duration.ofSeconds(1);
-
     private static final Duration EXIT_INTERVAL = Duration.ofMillis(100);
 
     /// The exit code of a process that SIGPIPE has ended.
@@ -148,23 +145,19 @@ public final class ProcessClient {
     private OptionalInt follow(
             TcpTunnel tunnel, boolean input, ProcessStreams streams, Supplier<JsonObject> state)
             throws InterruptedException {
-        try (ConnectionWatch watch = tunnel.confirmsEnd() ? null : watch()) {
+        try {
             if (!streams.copy(tunnel, input)) {
                 return OptionalInt.empty();
             }
-            int code = awaitExit(state, watch == null ? EXIT_TIMEOUT : UNCONFIRMED_EXIT_TIMEOUT);
-            if (watch != null) {
-                watch.requireUnbroken();
-            }
-            return OptionalInt.of(code);
+            return OptionalInt.of(awaitExit(state));
         } catch (IOException | BeltException e) {
             throw ProcessStreams.incomplete(api.place(), e);
         }
     }
 
-    private static int awaitExit(Supplier<JsonObject> process, Duration timeout)
+    private static int awaitExit(Supplier<JsonObject> process)
             throws IOException, InterruptedException {
-        Deadline deadline = Deadline.in(timeout);
+        Deadline deadline = Deadline.in(EXIT_TIMEOUT);
         do {
             JsonObject state = process.get();
             if (!state.flag("Running") && state.find("ExitCode") != null) {

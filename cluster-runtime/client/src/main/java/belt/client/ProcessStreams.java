@@ -21,9 +21,7 @@ public record ProcessStreams(InputStream in, PrintStream out, PrintStream err) {
     ///
     /// @return false if the local output was closed first
     boolean copy(TcpTunnel tunnel, boolean input) throws IOException, InterruptedException {
-        var download =
-                new FutureTask<>(
-                        () -> download(new DataInputStream(tunnel.input()), tunnel.confirmsEnd()));
+        var download = new FutureTask<>(() -> download(new DataInputStream(tunnel.input())));
         Thread.ofVirtual().name("process output").start(download);
         Thread upload =
                 Thread.ofVirtual()
@@ -66,7 +64,7 @@ public record ProcessStreams(InputStream in, PrintStream out, PrintStream err) {
     }
 
     /// Each frame has the stream's number, three zeros, the length and the data.
-    private boolean download(DataInputStream frames, boolean confirmsEnd) throws IOException {
+    private boolean download(DataInputStream frames) throws IOException {
         byte[] buffer = new byte[BUFFER_BYTES];
         for (int stream = frames.read(); stream >= 0; stream = frames.read()) {
             frames.readFully(buffer, 0, 3);
@@ -85,9 +83,6 @@ public record ProcessStreams(InputStream in, PrintStream out, PrintStream err) {
                 return false;
             }
         }
-        if (confirmsEnd) {
-            throw new EOFException("the node did not confirm the end of the output");
-        }
-        return true;
+        throw new EOFException("the node did not confirm the end of the output");
     }
 }

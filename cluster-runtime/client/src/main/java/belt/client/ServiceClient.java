@@ -14,7 +14,6 @@ import belt.model.ContainerFeatures;
 import belt.model.ServiceSpec;
 import belt.model.TaskBudget;
 import belt.model.image.LoginMatch;
-import belt.model.setting.RunState;
 import belt.spec.json.SpecCodec;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -82,30 +81,25 @@ public final class ServiceClient {
                 .toList();
     }
 
-    /// The ports that the routing mesh cannot publish, such as `22/tcp`; empty if the leader is too old to report them.
+    /// The ports that the routing mesh cannot publish, such as `22/tcp`.
     public List<String> reservedPorts() {
-        return api.find("/belt/v1/reserved-ports")
-                .map(found -> found.texts("Ports"))
-                .orElse(List.of());
+        return api.getObject("/belt/v1/reserved-ports").texts("Ports");
     }
 
-    /// The task limit and its current use; empty if the leader is too old to report them.
-    public Optional<TaskBudget> findTaskBudget() {
-        return api.find("/belt/v1/task-budget")
-                .filter(budget -> budget.has("Limit"))
-                .map(budget -> {
-                    var demands = new HashMap<String, TaskBudget.Demand>();
-                    for (JsonObject each : budget.objects("Services")) {
-                        boolean perNode = each.has("TasksPerNode");
-                        demands.put(
-                                each.text("Name"),
-                                new TaskBudget.Demand(
-                                        each.number(perNode ? "TasksPerNode" : "Tasks"),
-                                        perNode,
-                                        each.number("Weight")));
-                    }
-                    return new TaskBudget(budget.number("Limit"), budget.number("Nodes"), demands);
-                });
+    /// The task limit and its current use.
+    public TaskBudget taskBudget() {
+        JsonObject budget = api.getObject("/belt/v1/task-budget");
+        var demands = new HashMap<String, TaskBudget.Demand>();
+        for (JsonObject each : budget.objects("Services")) {
+            boolean perNode = each.has("TasksPerNode");
+            demands.put(
+                    each.text("Name"),
+                    new TaskBudget.Demand(
+                            each.number(perNode ? "TasksPerNode" : "Tasks"),
+                            perNode,
+                            each.number("Weight")));
+        }
+        return new TaskBudget(budget.number("Limit"), budget.number("Nodes"), demands);
     }
 
     /// A service's document with every default filled in.
@@ -139,7 +133,7 @@ public final class ServiceClient {
     public ServiceSummary change(String name, UnaryOperator<ServiceSpec> change, Secret login) {
         return retried(() -> {
             ServiceSummary seen = require(name);
-            ServiceSpec changed = forLeader(seen.spec(), change.apply(seen.spec()));
+            ServiceSpec changed = change.apply(seen.spec());
             requireSupport(changed);
             JsonObject body = Specs.update(SpecCodec.SERVICE, seen.storedSpec(), _ -> changed);
             api.send("POST", servicePath(seen), Specs.complete(body).bytes(), registryAuth(login));
@@ -147,26 +141,13 @@ public final class ServiceClient {
         });
     }
 
-    /// An older leader cannot stop a service, and restarts one only by replacing its containers.
-    private ServiceSpec forLeader(ServiceSpec before, ServiceSpec after) {
-        if (after.stopped()) {
-            requireFeatures(after.name(), List.of(RunState.FEATURE));
-        }
-        return after.runState().isStartOf(before.runState())
-                        && !leaderFeatures().contains(RunState.FEATURE)
-                ? after.forceUpdated()
-                : after;
-    }
-
     private List<String> leaderFeatures() {
-        return api.find("/belt/v1/container-features")
-                .map(leader -> leader.texts("Features"))
-                .orElse(List.of());
+        return api.getObject("/belt/v1/container-features").texts("Features");
     }
 
     /// Compares a login with the one that a service has, without sending it.
     ///
-    /// @return empty if the leader is too old, or the service is gone
+    /// @return empty if the service is gone
     public Optional<LoginMatch> compareLogin(ServiceSummary service, Secret login) {
         var header = registryAuth(Secret.of(LoginMatch.fingerprint(login)));
         try {
@@ -276,8 +257,6 @@ public final class ServiceClient {
     }
 
     /// What each service uses, measured now.
-    ///
-    /// @throws BeltException.NotFound if the leader is of a version that cannot tell
     public List<UsageSummary> usage() {
         return usages("/belt/v1/usage");
     }
@@ -302,7 +281,6 @@ public final class ServiceClient {
                 .toList();
     }
 
-    /// @throws BeltException.NotFound if the leader is of a version that does not scale
     public ScalingSummary scaling(ServiceSummary service) {
         JsonObject scaling = api.getObject("/belt/v1/services/" + word(service.id()) + "/scaling");
         JsonObject last = scaling.object("Last");
@@ -318,7 +296,6 @@ public final class ServiceClient {
     }
 
     /// @param services ids; all if empty
-    /// @throws BeltException.NotFound if the leader is of a version that cannot tell
     public BalanceSummary balance(List<String> services) {
         JsonObject balance =
                 api.getObject("/belt/v1/balance?services=" + word(String.join(",", services)));

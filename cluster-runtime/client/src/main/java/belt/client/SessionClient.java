@@ -26,20 +26,20 @@ public final class SessionClient {
         this.api = api;
     }
 
-    /// The IDs of the nodes without a session. Empty if the leader is too old or the operator's role may not ask.
+    /// The IDs of the nodes without a session. Empty if the operator's role may not ask.
     public Set<String> missing() {
         try {
             return Set.copyOf(api.getObject("/belt/v1/sessions/missing").texts("Nodes"));
-        } catch (BeltException.NotFound | BeltException.MissingCredentials _) {
+        } catch (BeltException.MissingCredentials _) {
             return Set.of();
         }
     }
 
-    /// How many nodes of a large cluster are still connecting to the managers. Zero if the leader does not say.
+    /// How many nodes of a large cluster are still connecting to the managers. Zero if the operator's role may not ask.
     public long connecting() {
         try {
             return api.getObject("/belt/v1/sessions/missing").number("Connecting");
-        } catch (BeltException.NotFound | BeltException.MissingCredentials _) {
+        } catch (BeltException.MissingCredentials _) {
             return 0;
         }
     }
@@ -58,7 +58,7 @@ public final class SessionClient {
 
     /// Asks up to {@link RelayedQuery#MAX_BATCH} questions at the same time, in one request.
     ///
-    /// @return the answers by the index of their question; none if the node or the leader is too old, or the operator's role may not ask
+    /// @return the answers by the index of their question; none if the operator's role may not ask
     public <T> Map<Integer, Answer<T>> ask(List<Question<T>> questions, Duration timeout) {
         if (questions.isEmpty()) {
             return Map.of();
@@ -71,7 +71,7 @@ public final class SessionClient {
         List<JsonObject> replies;
         try {
             replies = api.list(api.queryNodes(lines, timeout));
-        } catch (BeltException.NotFound | BeltException.MissingCredentials _) {
+        } catch (BeltException.MissingCredentials _) {
             return Map.of();
         }
         long slowestNanos =

@@ -27,8 +27,7 @@ final class Specs {
         return JsonObject.of(codec.encode(spec));
     }
 
-    /// The body of an update that removes whatever the spec omits. Returning the markers is not enough if the leader changes during an
-    /// upgrade: an older leader sends none, and would store the label.
+    /// The body of an update that removes whatever the spec omits. The member stands for both markers.
     static JsonObject complete(JsonObject spec) {
         return JsonObject.of(spec.members())
                 .remove("Labels", EchoMarkers.LABEL)

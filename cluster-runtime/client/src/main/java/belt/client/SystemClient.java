@@ -58,9 +58,7 @@ public final class SystemClient {
 
     /// The latest changes that somebody asked for, the oldest first.
     public List<HistoryEntry> history() {
-        return api.requireSupport(() -> api.getList("/belt/v1/history")).stream()
-                .map(HistoryEntry::of)
-                .toList();
+        return api.getList("/belt/v1/history").stream().map(HistoryEntry::of).toList();
     }
 
     /// Marks a deployment as failed in the history. Has no effect if the manager is too old.
@@ -74,7 +72,7 @@ public final class SystemClient {
 
     /// What a dashboard shows of the cluster.
     public ClusterOverview overview() {
-        return ClusterOverview.of(api.requireSupport(() -> api.getObject("/belt/v1/overview")));
+        return ClusterOverview.of(api.getObject("/belt/v1/overview"));
     }
 
     /// Takes a second or more.

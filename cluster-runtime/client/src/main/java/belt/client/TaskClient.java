@@ -29,7 +29,7 @@ public final class TaskClient {
         return TaskDecoder.decodeAll(api.getList("/tasks" + filters(filters)));
     }
 
-    /// Those of some slots. An older manager returns all.
+    /// Those of some slots.
     public List<TaskSummary> list(
             Map<String, List<String>> filters, long firstSlot, long lastSlot) {
         return TaskDecoder.decodeAll(
@@ -64,7 +64,7 @@ public final class TaskClient {
         api.forEach("/tasks" + filters(filters), task -> action.accept(decoder.decode(task)));
     }
 
-    /// All matching tasks in compact form. An older manager sends each task, and they are grouped as they arrive.
+    /// All matching tasks in compact form.
     public List<TaskGroup> groups(Map<String, List<String>> filters) {
         var grouper = new TaskGrouper();
         api.forEach(
@@ -131,12 +131,12 @@ public final class TaskClient {
     /// @throws BeltException.Conflict if the task is not running there
     /// @throws BeltException.OperationFailed if the port does not accept the connection
     public TcpTunnel connect(String task, int port) {
-        return api.requireSupport(() -> api.upgrade(portPath(task, port)));
+        return api.upgrade(portPath(task, port));
     }
 
-    /// Checks the role and the node's version as {@link #connect} does, without connecting to the task.
+    /// Checks the role as {@link #connect} does, without connecting to the task.
     public void checkConnect(String task, int port) {
-        api.requireSupport(() -> api.post(portPath(task, port)));
+        api.post(portPath(task, port));
     }
 
     /// Whether a task on this client's node is known to refuse the connections that a published port would forward to it.
@@ -146,7 +146,7 @@ public final class TaskClient {
 
     /// Tests a route through a proxy task on this client's node.
     ///
-    /// @return the proxy's HTTP status; empty if the node's beltd is too old
+    /// @return the proxy's HTTP status; empty if the task is gone
     public Optional<Integer> probeRoute(String task, ProbeRequest request) {
         return api.find(
                         "/belt/v1/tasks/"

@@ -62,8 +62,6 @@ final class TaskPages implements Iterator<List<TaskSummary>> {
     private List<TaskSummary> nextSlots() {
         long end = position + Math.clamp(position, FIRST_PAGE, ServiceSummary.MAX_LISTED_TASKS);
         List<TaskSummary> tasks = client.list(filters, position, end - 1);
-        // An older manager ignores the range and returns all tasks.
-        finished = tasks.stream().anyMatch(task -> task.slot() >= end);
         position = end;
         return tasks;
     }

@@ -20,13 +20,8 @@ public final class VolumeClient {
         this.api = api;
     }
 
-    /// None if the leader is too old for them.
     public List<ClaimSummary> claims() {
-        try {
-            return api.getList("/belt/v1/claims").stream().map(ClaimSummary::of).toList();
-        } catch (BeltException.NotFound _) {
-            return List.of();
-        }
+        return api.getList("/belt/v1/claims").stream().map(ClaimSummary::of).toList();
     }
 
     /// @return the claim as it is now
@@ -77,14 +72,8 @@ public final class VolumeClient {
     }
 
     private Map<String, NodeVolumes> volumesByNode(String path) {
-        try {
-            return api.getList(path).stream()
-                    .collect(
-                            Collectors.toMap(
-                                    each -> each.text("NodeID"), VolumeDocuments::volumes));
-        } catch (BeltException.NotFound _) {
-            return Map.of();
-        }
+        return api.getList(path).stream()
+                .collect(Collectors.toMap(each -> each.text("NodeID"), VolumeDocuments::volumes));
     }
 
     /// The sizes and free space of the claimed volumes whose nodes answer within two seconds, by name; empty under an older leader.
@@ -98,13 +87,9 @@ public final class VolumeClient {
         }
     }
 
-    /// The results of volume backups; empty under an older leader.
+    /// The results of volume backups.
     public List<BackupSummary> backups() {
-        try {
-            return api.getList("/belt/v1/volume-backups").stream().map(BackupSummary::of).toList();
-        } catch (BeltException.NotFound _) {
-            return List.of();
-        }
+        return api.getList("/belt/v1/volume-backups").stream().map(BackupSummary::of).toList();
     }
 
     public void removeClaim(ClaimSummary seen) {

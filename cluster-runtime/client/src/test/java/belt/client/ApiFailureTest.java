@@ -7,6 +7,19 @@ import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 
 class ApiFailureTest {
+    @Test
+    void aMissingRouteAsksForAnUpgrade() {
+        BeltException problem =
+                ApiFailure.of(
+                        404,
+                        "{\"message\":\"page not found\"}".getBytes(StandardCharsets.UTF_8),
+                        "node1");
+
+        assertThat(problem)
+                .hasMessage("node1 does not support this request: upgrade the cluster first");
+        assertThat(problem.remedy()).contains("belt upgrade");
+    }
+
     private static ClientProblem problem(int status, String text) {
         byte[] body = "{\"message\":\"%s\"}".formatted(text).getBytes(StandardCharsets.UTF_8);
         BeltException problem = ApiFailure.of(status, body, "node1");

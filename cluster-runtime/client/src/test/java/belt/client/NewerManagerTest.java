@@ -86,21 +86,18 @@ class NewerManagerTest {
         }
     }
 
-    @ParameterizedTest
-    @ValueSource(ints = {200, 404})
-    void anOlderLeaderIsNotSentSettingsThatItWouldIgnore(int status) throws Exception {
+    @Test
+    void anOlderLeaderIsNotSentSettingsThatItWouldIgnore() throws Exception {
         try (ScriptedNode node =
                         ScriptedNode.start(
-                                folder,
-                                _ -> Answer.of(status, "{\"Features\":[\"container.a\"]}"));
+                                folder, _ -> Answer.of(200, "{\"Features\":[\"container.a\"]}"));
                 ClusterClient client = node.client()) {
             client.services().requireSupport(ServiceSpec.ofImage("web", "hello"));
             assertThat(node.requests()).isEmpty();
             assertThatThrownBy(() ->
                             client.services()
                                     .requireFeatures("web", List.of("container.a", "container.b")))
-                    .hasMessageContaining(
-                            status == 200 ? "uses container.b," : "uses container.a, container.b,");
+                    .hasMessageContaining("uses container.b,");
         }
     }
 

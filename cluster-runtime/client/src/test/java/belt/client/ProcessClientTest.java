@@ -20,15 +20,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ProcessClientTest {
     private static final String UPGRADE = "HTTP/1.1 101 UPGRADED\r\n";
     private static final String ROW = "\1\0\0\0\0\0\0\4row\n";
-    private static final String OLD_NODE = UPGRADE + "\r\n" + ROW;
     private static final String CUT = UPGRADE + "X-Belt-Confirm-End: 1\r\n\r\n" + ROW;
     private static final String COMPLETE = CUT + "\177\0\0\0\0\0\0\0";
 
     @TempDir private Path folder;
     private final ByteArrayOutputStream out = new ByteArrayOutputStream();
-    private Answer ping = Answer.of(200, "OK");
     private Answer exit = Answer.of(200, "{\"StatusCode\": 0}");
-    private boolean running;
 
     @ParameterizedTest
     @ValueSource(strings = {"exec", "run"})
@@ -36,17 +33,6 @@ class ProcessClientTest {
         assertThat(run(command, COMPLETE)).isZero();
         assertThat(out).hasToString("row\n");
         assertLost(command, CUT);
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"exec", "run"})
-    void anOlderNodeMustNotRestartAndItsProcessMustHaveEnded(String command) throws Exception {
-        assertThat(run(command, OLD_NODE)).isZero();
-        running = true;
-        assertLost(command, OLD_NODE);
-        running = false;
-        ping = Answer.last(ping.text());
-        assertLost(command, OLD_NODE);
     }
 
     @Test
@@ -78,9 +64,8 @@ class ProcessClientTest {
     }
 
     private Answer answer(String request, String stream) {
-        String state = "{\"Running\": " + running + ", \"ExitCode\": 0}";
+        String state = "{\"Running\": false,  \"ExitCode\": 0}";
         return switch (request.replaceFirst("\\?.*", "")) {
-            case "GET /_ping" -> ping;
             case "POST /containers/c/exec" -> Answer.of(201, "{\"Id\": \"e\"}");
             case "POST /exec/e/start", "POST /containers/c/attach" ->
                     new Answer(stream, ScriptedNode.Then.NEXT);

@@ -28,7 +28,7 @@ class TaskGroupsTest {
     }
 
     @Test
-    void groupsTheTasksOfAnOlderManagerOnOneConnection(@TempDir Path directory) throws Exception {
+    void groupsALongListOnOneConnection(@TempDir Path directory) throws Exception {
         String list =
                 IntStream.rangeClosed(1, 2_000)
                         .mapToObj(TaskGroupsTest::task)

@@ -13,6 +13,7 @@ import belt.model.FailureAction;
 import belt.model.FileReference;
 import belt.model.Membership;
 import belt.model.Meta;
+import belt.model.MinimumVersion;
 import belt.model.Mount;
 import belt.model.NetworkAttachmentConfig;
 import belt.model.Node;
@@ -80,16 +81,25 @@ public final class Specs {
                                         .withFiles(List.of(), List.of(secrets), List.of())));
     }
 
-    /// The node with a beltd that supports secrets and configs.
-    public static Node withFiles(Node node) {
-        return withFeatures(node, List.of(), NodeDescription.FILES);
+    /// The node with a beltd that is older than the minimum version.
+    public static Node outdated(Node node) {
+        NodeDescription said = node.description();
+        return node.withDescription(
+                new NodeDescription(
+                        said.hostname(),
+                        said.platform(),
+                        said.resources(),
+                        said.engine(),
+                        said.tls(),
+                        "0.3.0",
+                        List.of("files", NodeDescription.NETWORKS)));
     }
 
     /// The node with a beltd that supports networks.
     ///
     /// @param routes the ranges that its host has routes to
     public static Node withNetworks(Node node, String... routes) {
-        return withFeatures(node, List.of(routes), NodeDescription.FILES, NodeDescription.NETWORKS);
+        return withFeatures(node, List.of(routes), NodeDescription.NETWORKS);
     }
 
     /// The node with a beltd that supports encrypted networks.
@@ -97,33 +107,8 @@ public final class Specs {
     /// @param key its WireGuard key; empty = WireGuard is not installed
     public static Node withEncryption(Node node, String key) {
         Node able =
-                withFeatures(
-                        node,
-                        List.of(),
-                        NodeDescription.FILES,
-                        NodeDescription.NETWORKS,
-                        NodeDescription.ENCRYPTION);
+                withFeatures(node, List.of(), NodeDescription.NETWORKS, NodeDescription.ENCRYPTION);
         return able.withDescription(able.description().withTunnelKey(key));
-    }
-
-    /// The node with a beltd that supports operators with a role.
-    public static Node withOperators(Node node) {
-        return withFeatures(node, List.of(), NodeDescription.FILES, NodeDescription.OPERATORS);
-    }
-
-    /// The node with a beltd that serves routes.
-    public static Node withHttps(Node node) {
-        return withFeatures(
-                node,
-                List.of(),
-                NodeDescription.FILES,
-                NodeDescription.NETWORKS,
-                NodeDescription.HTTPS,
-                NodeDescription.PROXY_OPTIONS,
-                NodeDescription.DNS,
-                NodeDescription.PROTECTED_ROUTES,
-                NodeDescription.VOLUMES,
-                NodeDescription.STATE_RESOURCES);
     }
 
     /// The service on networks.
@@ -139,14 +124,13 @@ public final class Specs {
                                         .toList()));
     }
 
-    /// The node with a beltd that supports a rotation of the CA.
+    /// The node with a certificate.
     ///
     /// @param trustRoot the root that it trusts
     /// @param issuer the CA of its certificate
     public static Node withCa(Node node, ClusterCa trustRoot, ClusterCa issuer) {
-        Node able = withFeatures(node, List.of(), NodeDescription.ROOT_ROTATION);
         var tls = NodeDescription.TlsInfo.of(trustRoot.rootPem(), issuer.root());
-        return able.withDescription(able.description().withTls(tls));
+        return node.withDescription(node.description().withTls(tls));
     }
 
     /// A cluster with this CA.
@@ -175,7 +159,9 @@ public final class Specs {
                         said.engine(),
                         said.tls(),
                         said.beltVersion(),
-                        List.of(features),
+                        Stream.concat(MinimumVersion.FEATURES.stream(), Stream.of(features))
+                                .distinct()
+                                .toList(),
                         routes));
     }
 
@@ -319,34 +305,13 @@ public final class Specs {
                         resources,
                         ENGINE,
                         new NodeDescription.TlsInfo("", "", ""),
-                        "0.1.0"),
+                        MinimumVersion.TEXT),
                 new NodeStatus(NodeState.UNKNOWN, "", "10.0.0.1"),
                 null);
     }
 
     public static Node node(String name) {
         return node(name, Map.of(), resources(4, 8192));
-    }
-
-    /// The node with a beltd that supports claims on volumes.
-    public static Node withClaims(Node node) {
-        return withFeatures(node, List.of(), NodeDescription.CLAIMS);
-    }
-
-    /// The node with a beltd that also reports and verifies its volumes.
-    public static Node withVolumes(Node node) {
-        return withFeatures(node, List.of(), NodeDescription.CLAIMS, NodeDescription.VOLUMES);
-    }
-
-    /// A node that can run backup jobs and repository requests.
-    public static Node withBackups(Node node) {
-        return withFeatures(
-                node,
-                List.of(),
-                Stream.concat(
-                                Stream.of(NodeDescription.CLAIMS, NodeDescription.VOLUMES),
-                                ContainerFeatures.CURRENT.supported().stream())
-                        .toArray(String[]::new));
     }
 
     /// A backup job that is not due for years.
@@ -435,19 +400,9 @@ public final class Specs {
                 .withUpdate(update(1, order, FailureAction.CONTINUE));
     }
 
-    /// The node with a beltd that prepares and shares registry images, and supports claims.
+    /// The node with a beltd that prepares and shares registry images.
     public static Node withRegistryImages(Node node) {
-        return withFeatures(
-                node, List.of(), NodeDescription.CLAIMS, NodeDescription.REGISTRY_IMAGES);
-    }
-
-    public static Node withStateResources(Node node) {
-        return withFeatures(
-                node,
-                List.of(),
-                NodeDescription.FILES,
-                NodeDescription.VOLUMES,
-                NodeDescription.STATE_RESOURCES);
+        return withFeatures(node, List.of(), NodeDescription.REGISTRY_IMAGES);
     }
 
     /// The node with a beltd that supports every container setting.

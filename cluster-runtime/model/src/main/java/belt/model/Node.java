@@ -1,6 +1,7 @@
 package belt.model;
 
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// A member of the cluster.
@@ -59,14 +60,20 @@ public record Node(
 
     /// The jobs that it could not do when it was last heard.
     public List<NodeCondition> conditions() {
-        return description.conditions();
+        if (!description.outdated()) {
+            return description.conditions();
+        }
+        String cause = description.beltVersion() + " is older than " + MinimumVersion.TEXT;
+        var outdated = new NodeCondition(NodeCondition.Kind.OUTDATED, cause, meta.updatedAt());
+        return Stream.concat(Stream.of(outdated), description.conditions().stream()).toList();
     }
 
     /// Whether new tasks may be placed here.
     public boolean usable() {
         return status.state() == NodeState.READY
                 && spec.availability() == Availability.ACTIVE
-                && !description.shuttingDown();
+                && !description.shuttingDown()
+                && !description.outdated();
     }
 
     /// Whether new connections may go to its containers.

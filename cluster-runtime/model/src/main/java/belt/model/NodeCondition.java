@@ -27,7 +27,10 @@ public record NodeCondition(Kind kind, String cause, Instant since) {
         CONNECTIONS("cannot open connections", Bars.TASKS_AND_TRAFFIC, "belt ssh %s ss -s"),
         NAMES("cannot resolve names", Bars.TASKS, "belt ssh %s cat /etc/resolv.conf"),
         LOOP("has a part of beltd that makes no progress", Bars.TASKS, "belt repair --restart %s"),
-        RAFT_LOG("cannot write its Raft log", Bars.NOTHING, "belt node replace %s");
+        RAFT_LOG("cannot write its Raft log", Bars.NOTHING, "belt node replace %s"),
+
+        /// Never stored: {@link Node#conditions} derives it from the node's features.
+        OUTDATED("runs an unsupported version of beltd", Bars.TASKS, "belt repair %s");
 
         private enum Bars {
             NOTHING,

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 /// @param engine its container engine
 /// @param tls the issuer of its certificate
 /// @param beltVersion version of its beltd
-/// @param features features of its beltd that older versions lack, such as {@link #FILES}; empty for the oldest
+/// @param features what its beltd can do: the constants below, {@link ContainerFeatures} and {@link MinimumVersion#FEATURES}
 /// @param routes the address ranges that its host has routes to, in CIDR form: no network of the cluster may cover one
 /// @param dataPath the address that receives the traffic of the cluster's networks; empty = its advertised address
 /// @param tunnelKey its public WireGuard key in base 64; empty = no task on encrypted networks can run there
@@ -43,42 +43,12 @@ public record NodeDescription(
         String publicIpv6,
         String sshHostKey,
         List<NodeCondition> conditions) {
-    /// The node supports secrets and configs: it stores them as a manager, and passes them to tasks as a worker.
-    public static final String FILES = "files";
 
     /// The node supports the cluster's networks: it stores them as a manager, and attaches tasks to them as a worker.
     public static final String NETWORKS = "networks";
 
-    /// The node supports a replacement of the cluster's CA: it stores it as a manager, and follows it as every node.
-    public static final String ROOT_ROTATION = "root-rotation";
-
-    /// The node supports an encrypted log as a manager.
-    public static final String RAFT_KEY = "raft-key";
-
-    /// As a manager, the node supports key rings for the log and for secrets.
-    public static final String KEY_ROTATION = "key-rotation";
-
     /// The node supports encrypted networks: as a manager it passes on keys, as a worker it sends nothing in the clear.
     public static final String ENCRYPTION = "encryption";
-
-    /// The node supports operators with a role: it stores their certificates as a manager, and refuses revoked ones as
-    /// every node.
-    public static final String OPERATORS = "operators";
-
-    /// The node reloads the certificate and the trusted roots of its API without a restart.
-    public static final String API_TLS_RELOAD = "api-tls-reload";
-
-    /// The node applies the access policy, and recovers from a missed rotation of the node CA.
-    public static final String ACCESS_POLICY = "access-policy";
-
-    /// The node keeps the cluster's history as a manager.
-    public static final String HISTORY = "history";
-
-    /// The node keeps claims on volumes as a manager.
-    public static final String CLAIMS = "claims";
-
-    /// As a manager, the node applies the node specs of join tickets, issues first API certificates, and finds bundle sources by site.
-    public static final String TICKET_SPECS = "ticket-specs";
 
     /// The node keeps and fetches the images of the cluster, and tracks them as the leader.
     public static final String IMAGES = "images";
@@ -97,33 +67,6 @@ public record NodeDescription(
 
     /// Present only while the node is in the {@link TunnelPolicy.Stage#TRIAL trial} of these tunnels.
     public static final String TUNNEL_TRIAL = "tunnel-trial";
-
-    /// The feature of a beltd that serves routes as the leader, and waits for the port of a starting process.
-    public static final String HTTPS = "https";
-
-    /// The node asks the leader for the tasks of large services that it has not been told of.
-    public static final String LOOKUPS = "lookups";
-
-    /// The node subscribes to the services that it uses on on-demand networks.
-    public static final String SUBSCRIPTIONS = "subscriptions";
-
-    /// The node reports, verifies, copies and backs up its volumes, and stores resources and volume identities as a manager.
-    public static final String VOLUMES = "volumes";
-
-    /// As a manager, the node stores belt's own state as resources instead of cluster labels and secrets.
-    public static final String STATE_RESOURCES = "state-resources";
-
-    /// As the leader, the node supports proxy settings, wildcard and h2c routes, HTTPS key rotation and lists of ids in `node.id`.
-    public static final String PROXY_OPTIONS = "proxy-options";
-
-    /// As the leader, the node manages DNS records and obtains wildcard certificates.
-    public static final String DNS = "dns";
-
-    /// The node supports `basic_auth` and `allow` in routes, and does not give relayed visitors its own address.
-    public static final String PROTECTED_ROUTES = "protected-routes";
-
-    /// The node answers diagnostic queries that the leader sends over its session.
-    public static final String QUERIES = "queries";
 
     public NodeDescription {
         features = List.copyOf(features);
@@ -173,7 +116,7 @@ public record NodeDescription(
         this(hostname, platform, resources, engine, tls, beltVersion, features, List.of());
     }
 
-    /// A node whose beltd reports no features.
+    /// A node with the features of the {@link MinimumVersion} alone.
     public NodeDescription(
             String hostname,
             Platform platform,
@@ -181,7 +124,7 @@ public record NodeDescription(
             EngineDescription engine,
             TlsInfo tls,
             String beltVersion) {
-        this(hostname, platform, resources, engine, tls, beltVersion, List.of());
+        this(hostname, platform, resources, engine, tls, beltVersion, MinimumVersion.FEATURES);
     }
 
     public NodeDescription withDataPath(String other) {
@@ -391,14 +334,14 @@ public record NodeDescription(
         return new Location(site, publicAddress);
     }
 
-    /// Whether its beltd supports clusters of several sites.
-    public boolean knowsSites() {
-        return features.contains(SITES);
+    /// Whether its beltd is older than the {@link MinimumVersion}.
+    public boolean outdated() {
+        return MinimumVersion.excludes(platform, features);
     }
 
-    /// Whether its beltd supports secrets and configs.
-    public boolean knowsFiles() {
-        return features.contains(FILES);
+    /// Whether it encrypts the traffic to other sites. The leader tells no other node of them.
+    public boolean knowsSites() {
+        return features.contains(SITES);
     }
 
     /// Whether its beltd supports the cluster's networks.
@@ -427,73 +370,8 @@ public record NodeDescription(
                 conditions);
     }
 
-    /// Whether its beltd supports a replacement of the cluster's CA.
-    public boolean knowsRootRotation() {
-        return features.contains(ROOT_ROTATION);
-    }
-
-    /// Whether its beltd supports operators with a role.
-    public boolean knowsOperators() {
-        return features.contains(OPERATORS);
-    }
-
-    /// Whether its beltd keeps the cluster's history.
-    public boolean knowsHistory() {
-        return features.contains(HISTORY);
-    }
-
-    /// Whether its beltd keeps claims on volumes.
-    public boolean knowsClaims() {
-        return features.contains(CLAIMS);
-    }
-
     public boolean knowsRegistryImages() {
         return features.contains(REGISTRY_IMAGES);
-    }
-
-    public boolean knowsVolumes() {
-        return features.contains(VOLUMES);
-    }
-
-    public boolean knowsStateResources() {
-        return features.contains(STATE_RESOURCES);
-    }
-
-    public boolean knowsSubscriptions() {
-        return features.contains(SUBSCRIPTIONS);
-    }
-
-    public boolean knowsLookups() {
-        return features.contains(LOOKUPS);
-    }
-
-    public boolean knowsProtectedRoutes() {
-        return features.contains(PROTECTED_ROUTES);
-    }
-
-    public boolean knowsProxyOptions() {
-        return features.contains(PROXY_OPTIONS);
-    }
-
-    public boolean knowsDns() {
-        return features.contains(DNS);
-    }
-
-    public boolean knowsHttps() {
-        return features.contains(HTTPS);
-    }
-
-    /// Whether its beltd supports an encrypted log.
-    public boolean knowsRaftKey() {
-        return features.contains(RAFT_KEY);
-    }
-
-    public boolean knowsAccessPolicy() {
-        return features.contains(ACCESS_POLICY);
-    }
-
-    public boolean knowsKeyRotation() {
-        return features.contains(KEY_ROTATION);
     }
 
     /// Whether its beltd supports encrypted networks.

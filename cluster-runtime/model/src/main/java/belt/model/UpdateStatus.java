@@ -13,6 +13,9 @@ public record UpdateStatus(
     /// Precedes the description of a container beside which the replacement could not start.
     public static final String VOLUME_IN_USE = " due to a volume conflict: ";
 
+    /// Precedes the node that keeps its task because it would get no new one.
+    public static final String OUTDATED_NODE = " due to an unsupported node: ";
+
     /// The states; the API uses their names in lower case.
     public enum State {
         UPDATING,
@@ -38,7 +41,7 @@ public record UpdateStatus(
 
     /// What stopped the update before it replaced a task. The same spec can succeed once that is resolved.
     public Optional<String> findObstacle() {
-        return findPullFailure().or(this::findVolumeConflict);
+        return findPullFailure().or(this::findVolumeConflict).or(() -> findAfter(OUTDATED_NODE));
     }
 
     private Optional<String> findAfter(String prefix) {

@@ -3,7 +3,6 @@ package belt.cluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 
 /// The two ends of an upgrade: a released version and this clone's node bundle.
@@ -13,17 +12,12 @@ final class Builds {
 
     private Builds() {}
 
-    /// The directory of a release, which is built on first use.
-    ///
-    /// @param commit none for the last release
-    static Path released(Operator operator, String... commit)
-            throws IOException, InterruptedException {
+    /// The directory of the last release, which is built on first use.
+    static Path released(Operator operator) throws IOException, InterruptedException {
         // Maven may have to fetch libraries
         String network = System.getenv().getOrDefault("HOST_NETWORK", "/proc/self/ns/net");
-        var command =
-                new ArrayList<>(
-                        List.of("nsenter", "--net=" + network, Operator.CLONE + "/dev/released"));
-        command.addAll(List.of(commit));
+        List<String> command =
+                List.of("nsenter", "--net=" + network, Operator.CLONE + "/dev/released");
         return Path.of(operator.run(command).succeeds().out().strip());
     }
 

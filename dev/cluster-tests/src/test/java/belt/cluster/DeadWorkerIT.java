@@ -122,7 +122,7 @@ class DeadWorkerIT {
                 () -> {
                     belt(0, "machine kill " + DEAD);
                     belt(0, "start " + DEAD);
-                    // The released daemon cannot catch up by itself.
+                    // It has missed the upgrade too.
                     belt(0, "repair -y " + DEAD);
                     Operator.becomes(DEAD, this::stateOfTheDeadWorker, "ready");
                     belt(0, "cluster rotate-keys -y --resume");

@@ -198,10 +198,9 @@ class OnDemandNetworksIT {
         finish(traffic, "api ");
     }
 
-    /// The node switches in the same way as when its network grows.
     @Test
     @Order(7)
-    void connectionsSurviveTheSwitchToOnDemand() throws Exception {
+    void connectionsSurviveAnUpgrade() throws Exception {
         List<Process> traffic =
                 List.of(
                         begin("legacy", "load", vip("api"), 80),
@@ -210,9 +209,9 @@ class OnDemandNetworksIT {
         node("old").stop();
         node("old").start(beltd);
         Operator.eventually(
-                "unused services are dropped",
-                () -> !virtualAddressesOn("old").contains(vip("unused")));
-        assertThat(virtualAddressesOn("old")).contains(vip("db"));
+                "the node has its services again",
+                () -> virtualAddressesOn("old").contains(vip("db")));
+        assertThat(virtualAddressesOn("old")).doesNotContain(vip("unused"));
         finish(traffic, "api ");
         finish(List.of(idle), "db ");
     }
@@ -301,7 +300,7 @@ class OnDemandNetworksIT {
 
     // ---- the cluster ----
 
-    /// Builds version 0.2.0, which lacks on-demand networks, unless `-Dbelt.released.dir` names a build of it. Maven may have to fetch libraries.
+    /// Builds the last release, unless `-Dbelt.released.dir` names a build of it. Maven may have to fetch libraries.
     private static Path released() throws IOException {
         String built = System.getProperty("belt.released.dir");
         if (built != null) {
@@ -309,11 +308,7 @@ class OnDemandNetworksIT {
         }
         String network = System.getenv().getOrDefault("HOST_NETWORK", "/proc/self/ns/net");
         return Path.of(
-                new ProcessBuilder(
-                                "nsenter",
-                                "--net=" + network,
-                                Operator.CLONE + "/dev/released",
-                                "b595aec8")
+                new ProcessBuilder("nsenter", "--net=" + network, Operator.CLONE + "/dev/released")
                         .redirectError(ProcessBuilder.Redirect.INHERIT)
                         .start()
                         .inputReader()

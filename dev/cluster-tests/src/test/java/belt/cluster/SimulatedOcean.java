@@ -55,7 +55,6 @@ final class SimulatedOcean implements AutoCloseable {
                     new PreparedNodes(
                             state, stages.findFirst().orElseThrow().resolve("bin/beltd"), port);
         }
-        nodes.withVolumeReports();
         var ca = OperatorCa.create(InstantSource.system());
         Files.createDirectories(cluster.resolve("pki"));
         Files.writeString(cluster.resolve("pki/ca.pem"), ca.rootPem());

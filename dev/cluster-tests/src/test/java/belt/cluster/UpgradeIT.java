@@ -20,19 +20,6 @@ import org.junit.jupiter.api.io.TempDir;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("full")
 class UpgradeIT {
-    /// Version 0.3.0. {@link LifeCycleIT} starts from the last release.
-    private static final String LAST = "a5a7c45bbf815ed1f0b671306b287fb9a88cb1a7";
-
-    /// `-Dbelt.released=b595aec8`, `d35f523` or `daee63d` starts from an earlier release.
-    private static final String RELEASED = System.getProperty("belt.released", LAST);
-
-    private static final String RELEASED_VERSION =
-            LAST.startsWith(RELEASED)
-                    ? "0.3.0"
-                    : RELEASED.startsWith("b595aec") ? "0.2.0" : "0.1.0";
-
-    /// Version 0.1.0 has no claimed volumes, routes or machine groups.
-    private static final boolean WITH_STATE = !RELEASED_VERSION.equals("0.1.0");
 
     private static final String INGRESS_ROUTES = "ip route show table main root 10.0.0.0/16";
     private static final String INTERRUPTED = "interrupted belt node drain";
@@ -63,28 +50,22 @@ class UpgradeIT {
                 machines:
                   - {name: "manager[1:3]", role: manager, size: 1gb}
                   - {name: worker1, size: 1gb}
-                  %s
+                  - {name: 'pool[1:2]', min: 0, max: 1}
                 services:
                   web: {image: hello, replicas: 4, ports: ["8080:80"]}
-                """
-                        .formatted(WITH_STATE ? "- {name: 'pool[1:2]', min: 0, max: 1}" : ""));
-        var old = new Operator(Builds.released(operator, RELEASED), operator.folder());
-        if (WITH_STATE) {
-            old.belt("cluster", "new", "--driver", "local", "demo").succeeds();
-            old.belt("use", "demo").succeeds();
-            // version 0.2.0 does not know this image
-            operator.belt("create", "--bare", "--image", Images.currentEngine(), "1gb", "worker1")
-                    .succeeds();
-        }
+                """);
+        var old = new Operator(Builds.released(operator), operator.folder());
+        old.belt("cluster", "new", "--driver", "local", "demo").succeeds();
+        old.belt("use", "demo").succeeds();
+        old.belt("create", "--bare", "--image", Images.currentEngine(), "1gb", "worker1")
+                .succeeds();
         old.belt("up", "-y", "demo.yaml").succeeds();
-        if (WITH_STATE) {
-            interruptAnOperation(old);
-            prepareTheProxy(old);
-            backUpAVolume(old);
-            old.belt("operator", "create", "ada", "--role", "admin").succeeds();
-            releasedAutoscaler = old.begin("cluster", "autoscale");
-            releasedAutoscaler.awaitErr(Pattern.compile("keeping 0 to 1 machines"));
-        }
+        interruptAnOperation(old);
+        prepareTheProxy(old);
+        backUpAVolume(old);
+        old.belt("operator", "create", "ada", "--role", "admin").succeeds();
+        releasedAutoscaler = old.begin("cluster", "autoscale");
+        releasedAutoscaler.awaitErr(Pattern.compile("keeping 0 to 1 machines"));
         return old;
     }
 
@@ -165,7 +146,7 @@ class UpgradeIT {
                         + " https://shop.test/");
     }
 
-    /// The managers have migrated, and the worker and the autoscaler still run the released version.
+    /// The managers are upgraded, and the worker and the autoscaler still run the released version.
     private void theStateIsIntactForBothVersions(Operator released) throws Exception {
         assertThat(resources("certificate")).contains("belt-cert-shop.test");
         assertThat(clusterSpec()).doesNotContain("belt.op.", "belt.groups.");
@@ -216,8 +197,7 @@ class UpgradeIT {
         assertThat(restoredRows()).isEqualTo("one");
 
         inTheTask("echo three >>/data/rows");
-        // The released belt accepted a repository on the node's own disk. It still gets the
-        // snapshot.
+        // A repository on the node's own disk still gets the snapshot.
         assertThat(operator.belt("volume", "backup", "shop_data").err()).contains("own disk");
         inTheTask("echo four >>/data/rows");
         assertThat(restoredRows()).isEqualTo("one\nthree");
@@ -248,23 +228,15 @@ class UpgradeIT {
     @Test
     void upgradesWhileTheServiceAnswers() throws Exception {
         Operator released = makeAClusterWithTheReleasedBelt();
-        // as the manual says for slow machines: the released leader waits for no restart
-        operator.belt("docker", "swarm", "update", "--dispatcher-heartbeat", "20s").succeeds();
+        String releasedVersion = versions().getLast();
         List<String> tasks = runningTasks();
         List<String> addresses = addresses();
-        if (RELEASED.startsWith("d35f523")) { // the release that left tasks open to neighbours
-            assertThat(onNode("worker1", INGRESS_ROUTES)).isNotEmpty();
-            assertThat(fromANeighbour()).isEqualTo("200");
-        }
-        // the first update of a released node closes its ports for some seconds
         var client = new SteadyClient(List.of(ip("worker1"), ip("manager1")), 8080);
         try (client) {
             operator.belt("manager", "upgrade", "-y").succeeds();
             String build = Builds.VERSION + commit();
-            assertThat(versions()).containsExactly(build, build, build, RELEASED_VERSION);
-            if (WITH_STATE) {
-                theStateIsIntactForBothVersions(released);
-            }
+            assertThat(versions()).containsExactly(build, build, build, releasedVersion);
+            theStateIsIntactForBothVersions(released);
             operator.belt("node", "upgrade", "-y").succeeds();
             assertThat(versions()).hasSameSizeAs(NODES).containsOnly(build);
         }
@@ -279,16 +251,14 @@ class UpgradeIT {
         assertThat(addresses()).isEqualTo(addresses);
         assertThat(onAllNodes(INGRESS_ROUTES)).isEmpty();
         assertThat(fromANeighbour()).isEqualTo("000");
-        if (WITH_STATE) {
-            String spec = clusterSpec();
-            String status = resources("group-status");
-            theVolumeIsIntactAndRestorable();
-            theCertificateIsServed();
-            Operator.eventually(
-                    "a heartbeat of the released autoscaler",
-                    () -> !resources("group-status").equals(status));
-            assertThat(clusterSpec()).isEqualTo(spec);
-        }
+        String spec = clusterSpec();
+        String status = resources("group-status");
+        theVolumeIsIntactAndRestorable();
+        theCertificateIsServed();
+        Operator.eventually(
+                "a heartbeat of the released autoscaler",
+                () -> !resources("group-status").equals(status));
+        assertThat(clusterSpec()).isEqualTo(spec);
     }
 
     /// The status with which a task's own port answers this host, which is on the nodes' segment, through the task's node

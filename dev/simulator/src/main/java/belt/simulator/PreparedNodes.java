@@ -43,11 +43,6 @@ public final class PreparedNodes {
         return () -> nodes.end(node);
     }
 
-    /// Workers that join from now on report that they hold no data, so that the autoscaler may remove them.
-    public void withVolumeReports() {
-        nodes.withVolumeReports();
-    }
-
     /// The first manager's.
     public ManagerApi api() {
         return managers.getFirst().api();

@@ -16,6 +16,7 @@ import belt.api.VolumeMessage.ListVolumes;
 import belt.api.VolumeMessage.VolumeList;
 import belt.core.Secret;
 import belt.model.EngineDescription;
+import belt.model.MinimumVersion;
 import belt.model.NodeDescription;
 import belt.model.NodeId;
 import belt.model.NodeVolumes;
@@ -48,6 +49,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /// Nodes in this process, each with its own key, certificate from joining, and stream. The agents are real; only the
 /// executor is not.
@@ -78,7 +80,7 @@ final class SimulatedNodes implements AutoCloseable {
 
     private final List<NodeId> dead = new ArrayList<>();
     private final AtomicLong endpoints = new AtomicLong();
-    private volatile List<String> features = List.of();
+    private volatile List<String> features = MinimumVersion.FEATURES;
     private final AtomicLong sessions = new AtomicLong();
     private final AtomicLong streams = new AtomicLong();
     private final Queue<CertificateRequest> requests = new ArrayDeque<>();
@@ -273,15 +275,8 @@ final class SimulatedNodes implements AutoCloseable {
     /// Nodes that join from now on get the cluster's networks. They count the endpoints, and program no kernel.
     void withNetworks() {
         features =
-                List.of(
-                        NodeDescription.NETWORKS,
-                        NodeDescription.LOOKUPS,
-                        NodeDescription.SUBSCRIPTIONS);
-    }
-
-    /// Nodes that join from now on report that they hold no data.
-    void withVolumeReports() {
-        features = List.of(NodeDescription.VOLUMES);
+                Stream.concat(MinimumVersion.FEATURES.stream(), Stream.of(NodeDescription.NETWORKS))
+                        .toList();
     }
 
     SimulatedCalls.Counters traffic() {

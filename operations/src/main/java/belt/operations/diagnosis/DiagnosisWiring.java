@@ -75,7 +75,6 @@ public final class DiagnosisWiring {
                 new DiagnosisWiring(silent).examination(apis),
                 context.environment().clock(),
                 context.limits(),
-                BoardFeed.read(
-                        access.apis().manager().client(), context.environment().clock().instant()));
+                access.apis().manager().client().system().overview());
     }
 }

@@ -63,7 +63,6 @@ public record Comparison(
     private static boolean changesNodes(UpStep step) {
         return step instanceof UpStep.Provisioning
                 || step instanceof UpStep.StartMachines
-                || step instanceof UpStep.UpdateNodes
                 || step instanceof UpStep.ConfigureEngines
                 || step instanceof UpStep.InitCluster
                 || step instanceof UpStep.Join;

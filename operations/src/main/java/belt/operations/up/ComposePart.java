@@ -244,7 +244,6 @@ public final class ComposePart {
                 currentState.machines(),
                 currentState.made(),
                 currentState.provisioned(),
-                currentState.outdated(),
                 currentState.withoutHello(),
                 currentState.nodes(),
                 others);

@@ -14,7 +14,6 @@ import java.util.Set;
 /// @param machines by name
 /// @param made names of machines that `up` made; it may remove no others
 /// @param provisioned names of machines whose beltd answers
-/// @param outdated names of those that an older belt set up
 /// @param withoutHello names of those whose engine lacks the image `hello` though the file needs it
 /// @param nodes the cluster's nodes by host name; empty where there is no cluster yet
 /// @param services the cluster's services by name
@@ -22,20 +21,17 @@ public record CurrentState(
         Map<String, Machine> machines,
         Set<String> made,
         List<String> provisioned,
-        List<String> outdated,
         List<String> withoutHello,
         Map<String, PresentNode> nodes,
         Map<String, PresentService> services) {
     /// No machines, nodes or services.
     public static final CurrentState NOTHING =
-            new CurrentState(
-                    Map.of(), Set.of(), List.of(), List.of(), List.of(), Map.of(), Map.of());
+            new CurrentState(Map.of(), Set.of(), List.of(), List.of(), Map.of(), Map.of());
 
     public CurrentState {
         machines = Map.copyOf(machines);
         made = Set.copyOf(made);
         provisioned = List.copyOf(provisioned);
-        outdated = List.copyOf(outdated);
         withoutHello = List.copyOf(withoutHello);
         nodes = Map.copyOf(nodes);
         services = Map.copyOf(services);

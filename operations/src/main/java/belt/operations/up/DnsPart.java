@@ -1,8 +1,5 @@
 package belt.operations.up;
 
-import belt.client.ClientProblem;
-import belt.client.NodeSummary;
-import belt.core.BeltException;
 import belt.core.Sha256;
 import belt.model.dns.DnsSettings;
 import belt.model.dns.DnsStatus;
@@ -37,9 +34,6 @@ public record DnsPart(Apis apis, Environment environment) {
                                         ? stored.map(DnsSettings::secretDigest).orElse("")
                                         : Sha256.ofText(value));
         if (!stored.equals(Optional.of(wanted))) {
-            if (!now.nodes().isEmpty()) {
-                requireCapableManagers();
-            }
             List<String> abandoned =
                     stored.isEmpty()
                             ? List.of()
@@ -66,19 +60,5 @@ public record DnsPart(Apis apis, Environment environment) {
                 .filter(DnsStatus.Host::claimed)
                 .map(DnsStatus.Host::name)
                 .toList();
-    }
-
-    /// An older manager would stop updating the records as soon as it became the leader.
-    private void requireCapableManagers() throws InterruptedException {
-        for (NodeSummary node : apis.recentManager().nodes().list()) {
-            if (node.manager() && !node.description().knowsDns()) {
-                throw new BeltException.Refused(
-                                ClientProblem.NOT_UNDERSTOOD,
-                                "manager "
-                                        + node.hostname()
-                                        + " cannot manage DNS: its beltd is too old")
-                        .withRemedy("belt upgrade");
-            }
-        }
     }
 }

@@ -13,7 +13,6 @@ import belt.operations.machines.node.NodeProvisioning;
 import belt.operations.membership.rolling.RollingNodeUpdate;
 import belt.operations.up.clusterfile.ClusterFile;
 import belt.operations.workspace.cluster.Nodes;
-import belt.operations.workspace.cluster.OutcomeSummary;
 import belt.operations.workspace.state.Inventory;
 import belt.operations.workspace.state.StateProblem;
 import belt.provider.Machine;
@@ -94,11 +93,6 @@ public record MachineChanges(
             progress.expect(started.size());
             skipped.accept(provisioning.provision(inventory.require(started)), "did not come back");
         }
-    }
-
-    void update(List<String> names) throws InterruptedException {
-        progress.expect(names.size());
-        OutcomeSummary.require(updates.run(inventory.require(names)), "were not updated");
     }
 
     void configureEngines(List<String> names, String options) throws InterruptedException {

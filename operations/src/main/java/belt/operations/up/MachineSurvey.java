@@ -5,6 +5,7 @@ import belt.client.NodeSummary;
 import belt.operations.access.api.Apis;
 import belt.operations.access.api.MachineNodes;
 import belt.operations.access.api.ManagerCensus;
+import belt.operations.access.api.OutdatedNodes;
 import belt.operations.access.certificate.CertificateInspector;
 import belt.operations.up.clusterfile.ClusterFile;
 import belt.operations.workspace.cluster.Nodes;
@@ -66,6 +67,7 @@ record MachineSurvey(
         MachineNodes nodes =
                 manager.map(client -> apis.machineNodes(client.nodes().list()))
                         .orElseGet(() -> MachineNodes.withoutMachines(List.of()));
+        OutdatedNodes.requireNone(nodes);
         // Workers are judged once the managers have been restored.
         var working = new HashSet<String>(manager.isEmpty() ? uncontacted : Set.of());
         if (manager.isPresent() && !rest.isEmpty()) {
@@ -89,11 +91,9 @@ record MachineSurvey(
                     continue;
                 }
                 working.add(machine.name());
-                // Only the node can confirm its ID, or show that its beltd is too old to report a
-                // version.
+                // Only the node can confirm its ID.
                 boolean unconfirmed = confirmIds && !node.id().equals(ids.get(machine.name()));
-                if ((unconfirmed || !node.knowsSites())
-                        && !Nodes.lacksCertificate(cluster, machine)) {
+                if (unconfirmed && !Nodes.lacksCertificate(cluster, machine)) {
                     doubtful.add(machine);
                 }
             }

@@ -82,7 +82,6 @@ public record StateReader(
                 machines.stream().collect(Collectors.toMap(Machine::name, machine -> machine)),
                 made(file, machines),
                 names,
-                outdated(answering),
                 hello ? withoutHello(file, survey) : List.of(),
                 nodes(survey.nodes(), answering, upgrading),
                 manager.map(StateReader::services).orElse(Map.of()));
@@ -225,13 +224,6 @@ public record StateReader(
                         || new OperationRecords(apis).findUpgrade(clock.instant()).isPresent()
                 ? marked
                 : Set.of();
-    }
-
-    private static List<String> outdated(List<Apis.Reached> answering) {
-        return answering.stream()
-                .filter(each -> each.standing().version().isEmpty())
-                .map(each -> each.machine().name())
-                .toList();
     }
 
     /// Names of machines whose engine lacks the image `hello`. Machines that cannot tell are left out.

@@ -73,9 +73,7 @@ record TicketOrders(
     List<UpStep.MakeMachines> order(
             ClusterFile file, List<UpStep.MakeMachines> steps, List<String> joiningManagers)
             throws InterruptedException {
-        if (steps.isEmpty()
-                || !JoinUserData.supportsSpecs(
-                        apis.manager().client().nodes().list(Map.of("role", List.of("manager"))))) {
+        if (steps.isEmpty()) {
             return steps;
         }
         if (steps.size() > 1) {

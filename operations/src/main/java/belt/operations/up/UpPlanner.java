@@ -165,7 +165,6 @@ public final class UpPlanner {
         var fresh = new ArrayList<String>();
         var broken = new ArrayList<String>();
         Set<String> provisioned = Set.copyOf(currentState.provisioned());
-        var outdated = new ArrayList<String>();
         for (String name : group.names()) {
             CurrentState.PresentNode node = currentState.nodes().get(name);
             Machine machine = currentState.machines().get(name);
@@ -182,8 +181,6 @@ public final class UpPlanner {
                 fresh.add(name);
             } else if (!answers || node != null && !node.ready()) {
                 broken.add(name);
-            } else if (currentState.outdated().contains(name)) {
-                outdated.add(name);
             }
         }
         if (!fresh.isEmpty()) {
@@ -191,9 +188,6 @@ public final class UpPlanner {
         }
         if (!broken.isEmpty()) {
             steps.add(new UpStep.Repair(List.copyOf(broken)));
-        }
-        if (!outdated.isEmpty()) {
-            steps.add(new UpStep.UpdateNodes(List.copyOf(outdated)));
         }
     }
 

@@ -149,22 +149,6 @@ public sealed interface UpStep extends Step<UpTarget> {
         }
     }
 
-    /// Updates nodes that an older belt set up.
-    record UpdateNodes(List<String> names) implements UpStep {
-        @Override
-        public PlannedChange planned() {
-            return PlannedChange.update(
-                    "node",
-                    String.join(", ", names),
-                    Phrase.of("node.update", "update beltd; tasks keep running"));
-        }
-
-        @Override
-        public void execute(UpTarget target) throws InterruptedException {
-            target.machines().update(names);
-        }
-    }
-
     /// Applies the file's engine options and records them. The first node goes alone, in case the engine rejects them.
     ///
     /// @param before the options that the nodes have, as {@link EngineOptions#text}

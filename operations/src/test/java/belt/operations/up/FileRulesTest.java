@@ -406,7 +406,6 @@ class FileRulesTest {
                         Set.of(),
                         List.of(),
                         List.of(),
-                        List.of(),
                         Map.of(),
                         Map.of("web", new CurrentState.PresentService("1", web, 1, 1)));
 

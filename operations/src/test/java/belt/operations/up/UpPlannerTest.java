@@ -88,7 +88,6 @@ class UpPlannerTest {
                 machines.keySet(),
                 List.copyOf(machines.keySet()),
                 List.of(),
-                List.of(),
                 nodes,
                 services);
     }
@@ -183,7 +182,6 @@ class UpPlannerTest {
                         currentState.made(),
                         List.of("w1", "w2"),
                         List.of(),
-                        List.of(),
                         Map.of(),
                         Map.of());
         assertThat(UpPlanner.isOutOfSight(file, unseen)).isTrue();
@@ -214,30 +212,10 @@ class UpPlannerTest {
                         currentState.machines(),
                         currentState.made(),
                         currentState.provisioned(),
-                        List.of(),
                         List.of("m1", "w2"),
                         currentState.nodes(),
                         currentState.services());
         assertThat(lines(plan(file, lacking))).containsExactly("+ image    hello  on m1, w2");
-    }
-
-    @Test
-    void updatesNodesThatAnOlderBeltSetUp() {
-        ClusterFile file = file(FILE);
-        CurrentState currentState = asWished(file);
-        var older =
-                new CurrentState(
-                        currentState.machines(),
-                        currentState.made(),
-                        currentState.provisioned(),
-                        List.of("m1", "w2", "somebody-elses"),
-                        List.of(),
-                        currentState.nodes(),
-                        currentState.services());
-        assertThat(lines(plan(file, older)))
-                .containsExactly(
-                        "~ node     m1  update beltd; tasks keep running",
-                        "~ node     w2  update beltd; tasks keep running");
     }
 
     @Test
@@ -256,7 +234,6 @@ class UpPlannerTest {
                         machines,
                         currentState.made(),
                         currentState.provisioned(),
-                        List.of(),
                         List.of(),
                         nodes,
                         services);
@@ -299,7 +276,6 @@ class UpPlannerTest {
                         currentState.made(),
                         currentState.provisioned(),
                         List.of(),
-                        List.of(),
                         nodes,
                         services);
         assertThat(lines(plan(after, seen)))
@@ -319,7 +295,6 @@ class UpPlannerTest {
                 machines,
                 currentState.made(),
                 currentState.provisioned(),
-                currentState.outdated(),
                 currentState.withoutHello(),
                 nodes,
                 currentState.services());

@@ -28,7 +28,7 @@ final class AlertLs implements Command {
                                 .column("PROBLEM", ClusterProblem::message)
                                 .column("TRY", ClusterProblem::command)
                                 .data(each -> new LinkedHashMap<>(each.fields())),
-                        call.apis().manager().client().health().requireProblems());
+                        call.apis().manager().client().health().problems());
         return Exit.DONE;
     }
 }

@@ -7,9 +7,7 @@ import belt.cli.command.Opt;
 import belt.cli.command.Spec;
 import belt.core.Secret;
 import belt.model.image.ClusterImage;
-import belt.operations.access.api.Apis;
 import belt.operations.applications.ApplicationsWiring;
-import belt.operations.applications.image.Builders;
 import belt.operations.applications.image.ImageDelivery;
 import belt.operations.applications.stack.RegistryLogins;
 import belt.operations.workspace.plan.Phrase;
@@ -44,8 +42,6 @@ final class ImagePull implements Command {
                 call.has(registryAuth)
                         ? RegistryLogins.of(call.io().environment(), image)
                         : Secret.of("");
-        Apis apis = call.apis();
-        new Builders(apis.manager().client().nodes().list()).requireCurrent();
         return Execution.of(
                         call,
                         PlannedChange.create(

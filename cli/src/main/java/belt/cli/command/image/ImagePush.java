@@ -7,9 +7,7 @@ import belt.cli.command.Opt;
 import belt.cli.command.Spec;
 import belt.client.link.Upload;
 import belt.model.image.ClusterImage;
-import belt.operations.access.api.Apis;
 import belt.operations.applications.ApplicationsWiring;
-import belt.operations.applications.image.Builders;
 import belt.operations.applications.image.ImageArchives;
 import belt.operations.applications.image.ImageDelivery;
 import belt.operations.workspace.invocation.Environment;
@@ -47,8 +45,6 @@ final class ImagePush implements Command {
                 call.find(archive)
                         .map(file -> ImageArchives.ofFile(environment, file))
                         .orElseGet(() -> ImageArchives.ofEngine(environment, image));
-        Apis apis = call.apis();
-        new Builders(apis.manager().client().nodes().list()).requireCurrent();
         return Execution.of(
                         call,
                         PlannedChange.create(

@@ -6,8 +6,6 @@ import belt.cli.command.Opt;
 import belt.cli.command.Spec;
 import belt.cli.command.stack.DeployRun;
 import belt.cli.output.Result;
-import belt.core.Words;
-import belt.model.NodeDescription;
 import belt.operations.access.AccessWiring;
 import belt.operations.access.api.Apis;
 import belt.operations.applications.ApplicationsWiring;
@@ -16,10 +14,7 @@ import belt.operations.applications.monitor.MonitorStack;
 import belt.operations.applications.stack.StackPlan;
 import belt.operations.applications.stack.StackSpec;
 import belt.operations.workspace.cluster.ClusterContext;
-import belt.operations.workspace.cluster.Nodes;
-import belt.operations.workspace.state.ClusterState;
 import belt.provider.Machine;
-import java.util.List;
 
 /// `belt monitor up`: Prometheus and Grafana on a node.
 final class MonitorUp implements Command {
@@ -63,9 +58,7 @@ final class MonitorUp implements Command {
                         : MonitorStack.Database.PROMETHEUS;
         StackSpec wanted = monitor.spec(database, node.name(), call.get(port));
         StackPlan plan = monitor.plan(wanted);
-        if (database == MonitorStack.Database.PROMETHEUS) {
-            warnOfUnreadable(call, clusterContext.cluster(), apis);
-        }
+        if (database == MonitorStack.Database.PROMETHEUS) {}
         return new MonitorChange(
                         plan,
                         monitor.pushWith(database),
@@ -103,31 +96,5 @@ final class MonitorUp implements Command {
                                                     .with("passwordFile", password),
                                             url + "  user admin, password in " + password);
                         });
-    }
-
-    /// Prometheus reads each node's API by TLS. An older beltd that joined at first boot does not request a certificate.
-    private static void warnOfUnreadable(Call call, ClusterState cluster, Apis apis)
-            throws InterruptedException {
-        var nodes = apis.machineNodes(apis.recentManager().nodes().list());
-        List<String> names =
-                Nodes.all(cluster).stream()
-                        .filter(each -> Nodes.lacksCertificate(cluster, each))
-                        .map(Machine::name)
-                        .filter(name ->
-                                nodes.findOfMachine(name)
-                                        .filter(node ->
-                                                !node.description()
-                                                        .features()
-                                                        .contains(NodeDescription.TICKET_SPECS))
-                                        .isPresent())
-                        .toList();
-        if (!names.isEmpty()) {
-            call.out()
-                    .warn(
-                            "Prometheus cannot scrape "
-                                    + Words.count(names.size(), "node")
-                                    + " without an API certificate: run belt repair "
-                                    + String.join(" ", names));
-        }
     }
 }

@@ -9,7 +9,6 @@ import belt.cli.output.Result;
 import belt.client.ClusterClient;
 import belt.client.ServiceSummary;
 import belt.client.balance.BalanceSummary;
-import belt.core.BeltException;
 import belt.core.Words;
 import belt.model.UpdateOrder;
 import belt.operations.access.api.Apis;
@@ -47,7 +46,7 @@ final class Rebalance implements Command {
                 call.arguments().stream()
                         .map(name -> ServiceNames.require(manager, name).id())
                         .toList();
-        BalanceSummary balance = balance(manager, chosen);
+        BalanceSummary balance = manager.services().balance(chosen);
         balance.fixed()
                 .forEach((service, why) -> call.out().say("skipping " + service + ": " + why));
         if (balance.moves().isEmpty()) {
@@ -84,7 +83,7 @@ final class Rebalance implements Command {
                 .asking("Move " + Words.count(balance.moves().size(), "task") + "?")
                 .run(() -> {
                     move(call, apis, balance.moves());
-                    int left = balance(apis.manager().client(), chosen).moves().size();
+                    int left = apis.manager().client().services().balance(chosen).moves().size();
                     if (left > 0) {
                         call.out()
                                 .say(
@@ -93,16 +92,6 @@ final class Rebalance implements Command {
                         call.out().next(call.again());
                     }
                 });
-    }
-
-    private static BalanceSummary balance(ClusterClient manager, List<String> services) {
-        try {
-            return manager.services().balance(services);
-        } catch (BeltException.NotFound e) {
-            throw new BeltException.Refused(
-                            e.code(), "the leader's beltd is too old to move tasks", e)
-                    .withRemedy("belt upgrade");
-        }
     }
 
     private static void move(Call call, Apis apis, List<BalanceSummary.Move> moves)

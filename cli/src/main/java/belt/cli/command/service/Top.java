@@ -9,7 +9,6 @@ import belt.cli.output.View;
 import belt.client.ClusterClient;
 import belt.client.ServiceSummary;
 import belt.client.usage.UsageSummary;
-import belt.core.BeltException;
 import belt.core.ByteSize;
 import belt.core.NaturalOrder;
 import belt.model.scale.Autoscale;
@@ -60,15 +59,7 @@ final class Top implements Command {
 
     private static List<UsageSummary> measure(
             ClusterClient manager, Optional<ServiceSummary> service) {
-        try {
-            return service.map(manager.services()::usage).orElseGet(manager.services()::usage);
-        } catch (BeltException.NotFound e) {
-            service.ifPresent(each ->
-                    ServiceNames.require(manager, each.name())); // unless it was just removed
-            throw new BeltException.Refused(
-                            e.code(), "the leader's beltd is too old to measure tasks", e)
-                    .withRemedy("belt upgrade");
-        }
+        return service.map(manager.services()::usage).orElseGet(manager.services()::usage);
     }
 
     private static View<UsageSummary> services() {

@@ -17,8 +17,10 @@ import belt.core.Words;
 import belt.model.Availability;
 import belt.operations.Progress;
 import belt.operations.access.AccessWiring;
+import belt.operations.access.api.Apis;
 import belt.operations.access.api.MachineNodes;
 import belt.operations.access.api.Managers;
+import belt.operations.access.api.OutdatedNodes;
 import belt.operations.machines.MachinesWiring;
 import belt.operations.machines.node.NodeBundles;
 import belt.operations.membership.MembershipWiring;
@@ -26,7 +28,6 @@ import belt.operations.membership.power.ResizePlan;
 import belt.operations.membership.tracking.UpgradeLock;
 import belt.operations.membership.upgrade.ManagerUpgradePlan;
 import belt.operations.membership.upgrade.NodeUpgradePlan.Scope;
-import belt.operations.membership.upgrade.ReservedMount;
 import belt.operations.membership.upgrade.UpgradePlan;
 import belt.operations.workspace.WorkspaceWiring;
 import belt.operations.workspace.cluster.ClusterContext;
@@ -188,6 +189,7 @@ final class Upgrade implements Command {
     private int upgrade(
             Call call, ClusterContext clusterContext, UpgradeLock lock, List<Machine> all)
             throws InterruptedException {
+        Apis apis = new AccessWiring(clusterContext).apis();
         List<Machine> named =
                 call.arguments().isEmpty()
                         ? List.of()
@@ -195,8 +197,8 @@ final class Upgrade implements Command {
         if (!call.planning()) {
             lock.awaitTurn(clusterContext.limits().timeout());
         }
-        List<NodeSummary> nodes =
-                new AccessWiring(clusterContext).apis().manager().client().nodes().list();
+        List<NodeSummary> nodes = apis.manager().client().nodes().list();
+        OutdatedNodes.requireNone(apis.machineNodes(nodes));
         // a saved plan was made from the package lists that the machines already have
         boolean refresh = !call.planning() && !PlanReview.CURRENT.isBound();
         var scope = new Scope(call.has(engine), call.has(system), call.has(reboot), refresh);
@@ -225,7 +227,6 @@ final class Upgrade implements Command {
                 .ifPresent(execution::remarking);
         return execution
                 .checking(plan.managers()::requireQuorum)
-                .checking(() -> ReservedMount.requireNone(plan.reservedMounts()))
                 .checking(() -> call.out().byRange(plan.planned(), false))
                 .guarded(() ->
                         plan.inPlace()
@@ -279,8 +280,6 @@ final class Upgrade implements Command {
     }
 
     private static void noteRefusal(Call call, UpgradePlan plan) {
-        plan.reservedMounts()
-                .forEach(mount -> call.risks().refused(mount.text() + ": " + mount.remedy()));
         ManagerUpgradePlan.Loss loss = plan.managers().loss();
         if (loss != null) {
             call.risks().refused(loss.text() + ": " + loss.remedy());

@@ -8,6 +8,7 @@ import belt.engine.plugin.NetworkPlugin;
 import belt.model.ContainerFeatures;
 import belt.model.EngineDescription;
 import belt.model.GenericResource;
+import belt.model.MinimumVersion;
 import belt.model.NodeDescription;
 import belt.model.Platform;
 import belt.model.Resources;
@@ -35,53 +36,14 @@ public final class NodeDescriber {
 
     private static final NodeDescription.TlsInfo NO_CERTIFICATE =
             new NodeDescription.TlsInfo("", "", "");
-    private static final List<String> WITHOUT_NETWORKS =
-            withContainerFeatures(
-                    NodeDescription.FILES,
-                    NodeDescription.ROOT_ROTATION,
-                    NodeDescription.RAFT_KEY,
-                    NodeDescription.KEY_ROTATION,
-                    NodeDescription.OPERATORS,
-                    NodeDescription.API_TLS_RELOAD,
-                    NodeDescription.HISTORY,
-                    NodeDescription.TICKET_SPECS,
-                    NodeDescription.HTTPS,
-                    NodeDescription.PROXY_OPTIONS,
-                    NodeDescription.DNS,
-                    NodeDescription.ACCESS_POLICY,
-                    NodeDescription.PROTECTED_ROUTES,
-                    NodeDescription.QUERIES,
-                    NodeDescription.CLAIMS,
-                    NodeDescription.VOLUMES,
-                    NodeDescription.STATE_RESOURCES,
-                    NodeDescription.SITES);
+    private static final List<String> WITHOUT_NETWORKS = withCommonFeatures();
 
     /// All features of this version.
     public static final List<String> ON_NETWORKS =
-            withContainerFeatures(
-                    NodeDescription.FILES,
+            withCommonFeatures(
                     NodeDescription.NETWORKS,
-                    NodeDescription.ROOT_ROTATION,
-                    NodeDescription.RAFT_KEY,
-                    NodeDescription.KEY_ROTATION,
                     NodeDescription.ENCRYPTION,
-                    NodeDescription.OPERATORS,
-                    NodeDescription.API_TLS_RELOAD,
-                    NodeDescription.HISTORY,
-                    NodeDescription.TICKET_SPECS,
-                    NodeDescription.HTTPS,
-                    NodeDescription.PROXY_OPTIONS,
-                    NodeDescription.DNS,
-                    NodeDescription.ACCESS_POLICY,
-                    NodeDescription.PROTECTED_ROUTES,
-                    NodeDescription.QUERIES,
-                    NodeDescription.CLAIMS,
-                    NodeDescription.VOLUMES,
-                    NodeDescription.STATE_RESOURCES,
-                    NodeDescription.SITES,
-                    NodeDescription.PUBLIC_TUNNELS,
-                    NodeDescription.LOOKUPS,
-                    NodeDescription.SUBSCRIPTIONS);
+                    NodeDescription.PUBLIC_TUNNELS);
 
     private final String hostname;
     private final String beltVersion;
@@ -223,8 +185,12 @@ public final class NodeDescriber {
         return features;
     }
 
-    private static List<String> withContainerFeatures(String... features) {
-        return Stream.concat(Stream.of(features), ContainerFeatures.CURRENT.supported().stream())
+    private static List<String> withCommonFeatures(String... features) {
+        return Stream.of(
+                        MinimumVersion.FEATURES,
+                        List.of(features),
+                        ContainerFeatures.CURRENT.supported())
+                .flatMap(List::stream)
                 .toList();
     }
 }

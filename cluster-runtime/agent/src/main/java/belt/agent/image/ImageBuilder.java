@@ -21,10 +21,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -160,21 +157,6 @@ final class ImageBuilder {
             store.provide(image);
         }
         return !images.isEmpty();
-    }
-
-    /// Builds a tar archive, as older versions of `belt` send it.
-    ///
-    /// @return the digest of the stored image
-    String buildArchive(Map<String, String> options, InputStream context, Consumer<String> output)
-            throws IOException, InterruptedException {
-        var parameters = new HashMap<>(options);
-        provide(
-                List.of(
-                        Objects.requireNonNullElse(parameters.remove(ClusterImage.BASES), "")
-                                .split(",", -1)));
-        try (BuildDirectory directory = newDirectory()) {
-            return store.adopt(classic.build(parameters, context, directory, output));
-        }
     }
 
     /// Removes cached files and BuildKit's cache entries that have not been used for some time, if belt has built on this node.

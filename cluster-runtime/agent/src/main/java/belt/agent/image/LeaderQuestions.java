@@ -66,8 +66,7 @@ final class LeaderQuestions {
             }
         } while (deadline.pause(PAUSE));
         throw new BeltException.Unreachable(
-                NodeImageProblem.UNAVAILABLE,
-                "cannot locate images: the cluster has no leader, or the leader's beltd is too old");
+                NodeImageProblem.UNAVAILABLE, "cannot locate images: the cluster has no leader");
     }
 
     void received(ImageMessage.Reply reply) {

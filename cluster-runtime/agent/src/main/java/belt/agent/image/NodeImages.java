@@ -319,17 +319,6 @@ public final class NodeImages {
         return using(NodeImageProblem.BAD_CONTEXT, () -> builder.build(request, output));
     }
 
-    /// Builds an image from a tar archive with the classic builder, and keeps it.
-    ///
-    /// @return its digest
-    /// @see EngineImages#build
-    public String buildArchive(
-            Map<String, String> options, InputStream context, Consumer<String> output)
-            throws InterruptedException {
-        return using(
-                NodeImageProblem.BAD_ARCHIVE, () -> builder.buildArchive(options, context, output));
-    }
-
     /// Pulls an image from its registry, and keeps it.
     ///
     /// @param login as a client sent it; null if none

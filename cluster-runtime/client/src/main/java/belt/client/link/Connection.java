@@ -1,6 +1,5 @@
 package belt.client.link;
 
-import belt.core.OutputEnd;
 import java.io.BufferedOutputStream;
 import java.io.ByteArrayInputStream;
 import java.io.EOFException;
@@ -180,7 +179,7 @@ public final class Connection implements AutoCloseable {
             String method, String path, String host, Map<String, String> headers) {
         var request = new BasicClassicHttpRequest(method, null, null, path);
         request.addHeader("Host", host);
-        request.addHeader("User-Agent", "belt/2");
+        request.addHeader("User-Agent", UserAgent.TEXT);
         headers.forEach(request::addHeader);
         return request;
     }
@@ -268,10 +267,7 @@ public final class Connection implements AutoCloseable {
     public TcpTunnel upgraded(Answer answer) throws IOException {
         patience = null;
         waitForEver();
-        return new TcpTunnel(
-                body(ContentLengthStrategy.UNDEFINED),
-                link,
-                !answer.header(OutputEnd.HEADER).isEmpty());
+        return new TcpTunnel(body(ContentLengthStrategy.UNDEFINED), link);
     }
 
     @Override

@@ -11,18 +11,11 @@ public final class TcpTunnel implements AutoCloseable {
 
     private final InputStream input;
     private final Link link;
-    private final boolean confirmsEnd;
 
     /// @param input the link's input, including what was read together with the response's head
-    TcpTunnel(InputStream input, Link link, boolean confirmsEnd) {
+    TcpTunnel(InputStream input, Link link) {
         this.input = input;
         this.link = link;
-        this.confirmsEnd = confirmsEnd;
-    }
-
-    /// Whether the node sends the frame of {@link belt.core.OutputEnd} after a process's output.
-    public boolean confirmsEnd() {
-        return confirmsEnd;
     }
 
     public InputStream input() {

@@ -92,7 +92,9 @@ public final class IngressNetwork implements ControlLoop {
     /// @throws BeltException.InvalidInput if no subnet is free
     public static Optional<Network> missing(View view) {
         Cluster cluster = view.cluster();
-        return cluster == null || cluster.lastVni() != 0 || olderManager(view).isPresent()
+        return cluster == null
+                        || cluster.lastVni() != 0
+                        || findManagerWithoutNetworks(view).isPresent()
                 ? Optional.empty()
                 : Optional.of(NetworkAllocator.allocate(view, cluster, RandomId.next(), SPEC));
     }
@@ -105,8 +107,8 @@ public final class IngressNetwork implements ControlLoop {
                 cluster, List.of(), List.of(first), expectedNodes, RandomId.next(), SPEC);
     }
 
-    /// A manager that is too old for networks: it would stop at the first one in the log.
-    public static Optional<Node> olderManager(View view) {
+    /// A manager whose beltd runs without the cluster's networks.
+    public static Optional<Node> findManagerWithoutNetworks(View view) {
         return view.nodes().stream()
                 .filter(node -> node.manager() != null && !node.description().knowsNetworks())
                 .findFirst();

@@ -129,9 +129,7 @@ public final class RootRotationReconciler implements ControlLoop {
                                     RootSuccession.NAME,
                                     Action.ANY_VERSION));
         }
-        if (!behind.stream().allMatch(this::mayStayBehind)
-                || !view.managers().stream()
-                        .allMatch(node -> node.description().knowsAccessPolicy())) {
+        if (!behind.stream().allMatch(this::mayStayBehind)) {
             return List.of();
         }
         var succession = new RootSuccession(earlier.orElse("") + rotation.crossSigned());

@@ -104,9 +104,7 @@ final class CertificateFeed {
 
     private void check(Node node, long nowNanos) {
         ClusterTls wanted = tls;
-        if (wanted == null
-                || !node.description().knowsRootRotation()
-                || wanted.isFollowedBy(node)) {
+        if (wanted == null || wanted.isFollowedBy(node)) {
             dueNanos.remove(node.id());
         } else {
             dueNanos.putIfAbsent(node.id(), nowNanos);

@@ -246,7 +246,7 @@ final class EndpointFeed {
         gateways.greet(session);
     }
 
-    /// A node has begun or ceased to be one of {@link LargeServices#isOlder} or {@link OnDemandNetworks#isLegacy}.
+    /// Reconsiders what a node receives of each network.
     void place(long node) {
         onDemand.ids().forEach(network -> place(network, node));
         partial.keySet().forEach(network -> place(network, node));
@@ -266,7 +266,7 @@ final class EndpointFeed {
         if (nodesOn(network).contains(node)) {
             boolean hasOther =
                     !network.equals(audience.ingress()) && audience.hasSmall(network, node);
-            part.place(node, hasOther || large.isOlder(node));
+            part.place(node, hasOther);
         } else {
             part.leave(node);
         }

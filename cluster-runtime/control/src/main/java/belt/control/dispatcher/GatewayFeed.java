@@ -85,7 +85,7 @@ final class GatewayFeed {
             replies.remove(host);
         }
         Session session = audience.find(host);
-        if (session != null && !onDemand.appliesTo(host, audience.ingress())) {
+        if (session != null && !onDemand.contains(audience.ingress())) {
             nodes().forEach(node -> review(session, node));
         }
     }
@@ -122,7 +122,7 @@ final class GatewayFeed {
     private boolean needs(Session session, long gateway) {
         return areAlwaysPaired(session.nodeNumber, gateway)
                 || (isHost(session.nodeNumber)
-                        && (!onDemand.appliesTo(session.nodeNumber, audience.ingress())
+                        && (!onDemand.contains(audience.ingress())
                                 || replies.contains(session.nodeNumber, gateway)));
     }
 

@@ -34,9 +34,6 @@ final class LargeServices {
     private final MatchingNodes matching = new MatchingNodes();
     private final Set<ServiceId> large = new HashSet<>();
 
-    /// The numbers of the nodes whose beltd cannot look an address up.
-    private final Set<Long> older = new HashSet<>();
-
     LargeServices(Limits limits) {
         this.limits = limits;
     }
@@ -45,13 +42,8 @@ final class LargeServices {
         return large.contains(service);
     }
 
-    boolean isOlder(long node) {
-        return older.contains(node);
-    }
-
     /// Rereads the whole state. Tasks that are still stopping count.
     void open(View view) {
-        older.clear();
         matching.clear();
         view.nodes().forEach(node -> nodeChanged(node.number(), node));
         Map<ServiceId, Integer> tasks = new HashMap<>();
@@ -68,14 +60,8 @@ final class LargeServices {
         addGrown(view);
     }
 
-    /// @return whether {@link #isOlder} has changed
-    boolean nodeChanged(long number, @Nullable Node node) {
+    void nodeChanged(long number, @Nullable Node node) {
         matching.nodeChanged(number, node);
-        return node != null
-                        && node.description().knowsNetworks()
-                        && !node.description().knowsLookups()
-                ? older.add(number)
-                : older.remove(number);
     }
 
     /// Adds the services that have become large, and returns them.

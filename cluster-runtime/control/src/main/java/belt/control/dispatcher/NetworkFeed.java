@@ -343,13 +343,9 @@ final class NetworkFeed implements EndpointFeed.Networks {
         if (known == null) {
             return;
         }
-        if (large.nodeChanged(known.number(), after) && after != null) {
-            endpoints.place(known.number());
-        }
-        if (onDemand.nodeChanged(known.number(), after) && !onDemand.ids().isEmpty()) {
-            endpoints.place(known.number());
-            Optional.ofNullable(audience.find(known.number()))
-                    .ifPresent(session -> greet(session, view));
+        large.nodeChanged(known.number(), after);
+        if (after == null) {
+            onDemand.nodeRemoved(known.number());
         }
         gatewayChanged(known.number(), after);
         if (before == null || after == null) {
@@ -396,7 +392,7 @@ final class NetworkFeed implements EndpointFeed.Networks {
                                 each,
                                 port,
                                 endpoints.isPartial(network),
-                                onDemand.appliesTo(session.nodeNumber, network)))
+                                onDemand.contains(network)))
                 .ifPresent(delivery -> audience.now(session).network(network, delivery));
     }
 

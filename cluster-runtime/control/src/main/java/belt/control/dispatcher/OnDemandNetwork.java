@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 /// that it runs and their peers. The relation is symmetric, so replies find their way, and new tasks inherit it. On the ingress network,
 /// a node receives the services that it runs and those whose published ports have had clients on it.
 ///
-/// A *legacy* node cannot subscribe, because it is too old or has missed the switch. It receives everything, and all nodes can reply
+/// A *legacy* node cannot subscribe, because it has missed the switch. It receives everything, and all nodes can reply
 /// to it. Used only by the dispatcher's thread.
 final class OnDemandNetwork {
     private static final String TASKS_PREFIX = "tasks.";

@@ -1,18 +1,16 @@
 package belt.control.dispatcher;
 
 import belt.model.Network;
-import belt.model.Node;
 import belt.model.OnDemandLabel;
 import belt.model.Service;
 import belt.model.ServiceId;
 import belt.store.View;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// The networks that are too large to send every service to every node, and the nodes that cannot subscribe. Used only by the dispatcher's
+/// The networks that are too large to send every service to every node. Used only by the dispatcher's
 /// thread.
 final class OnDemandNetworks {
     /// A network switches to on-demand when it exceeds both limits, and back when it falls to half of one.
@@ -25,7 +23,6 @@ final class OnDemandNetworks {
 
     private final Limits limits;
     private final Map<String, OnDemandNetwork> networks = new HashMap<>();
-    private final Set<Long> legacy = new HashSet<>();
     private final Map<ServiceId, Service> optedOut = new HashMap<>();
     private final MissedSwitches missed = new MissedSwitches();
 
@@ -66,7 +63,7 @@ final class OnDemandNetworks {
 
     /// Whether a node may call any service on a network without subscribing.
     boolean callsAll(long node, String network) {
-        return isLegacy(node) || missed.contains(network, node);
+        return missed.contains(network, node);
     }
 
     @Nullable OnDemandNetwork find(String network) {
@@ -75,11 +72,6 @@ final class OnDemandNetworks {
 
     boolean contains(String network) {
         return networks.containsKey(network);
-    }
-
-    /// Whether a node has to subscribe on a network.
-    boolean appliesTo(long node, String network) {
-        return contains(network) && !isLegacy(node);
     }
 
     Set<String> ids() {
@@ -94,30 +86,16 @@ final class OnDemandNetworks {
         networks.remove(id);
     }
 
-    /// Removes and returns all networks, and rereads the nodes.
+    /// Removes and returns all networks, and rereads the services.
     Map<String, OnDemandNetwork> reset(View view) {
         Map<String, OnDemandNetwork> former = Map.copyOf(networks);
         networks.clear();
-        legacy.clear();
         optedOut.clear();
         view.services().forEach(service -> serviceChanged(service.id(), service));
-        view.nodes().forEach(node -> nodeChanged(node.number(), node));
         return former;
     }
 
-    boolean isLegacy(long node) {
-        return legacy.contains(node);
-    }
-
-    /// @return whether {@link #isLegacy} has changed
-    boolean nodeChanged(long number, @Nullable Node node) {
-        if (node == null) {
-            networks.values().forEach(each -> each.removeNode(number));
-        }
-        return node != null
-                        && node.description().knowsNetworks()
-                        && !node.description().knowsSubscriptions()
-                ? legacy.add(number)
-                : legacy.remove(number);
+    void nodeRemoved(long number) {
+        networks.values().forEach(each -> each.removeNode(number));
     }
 }

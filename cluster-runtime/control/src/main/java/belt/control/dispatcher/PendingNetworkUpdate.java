@@ -63,9 +63,6 @@ final class PendingNetworkUpdate {
     /// would send there in the clear.
     boolean knowsSites = true;
 
-    /// Whether it understands a {@link ServingChange}.
-    boolean knowsLookups;
-
     private boolean full;
 
     /// Networks that the node has left and joined again since: its state of them is obsolete.
@@ -116,7 +113,7 @@ final class PendingNetworkUpdate {
 
     /// The same for an endpoint that the node was told of, if only {@link Endpoint#serving} has changed.
     void serving(Endpoint endpoint) {
-        if (knowsLookups && !endpoints.values.containsKey(endpoint.key())) {
+        if (!endpoints.values.containsKey(endpoint.key())) {
             serving.put(endpoint.key(), endpoint.serving() ? To.SERVING : To.RESTING);
         } else {
             endpoint(endpoint.key(), endpoint);
@@ -125,12 +122,8 @@ final class PendingNetworkUpdate {
 
     /// The node is to hear no more of an endpoint that still exists.
     void withdraw(EndpointKey key) {
-        if (knowsLookups) {
-            endpoints.values.remove(key);
-            serving.put(key, To.WITHDRAWN);
-        } else {
-            endpoint(key, null);
-        }
+        endpoints.values.remove(key);
+        serving.put(key, To.WITHDRAWN);
     }
 
     void service(ServiceKey key, @Nullable NetworkService service) {

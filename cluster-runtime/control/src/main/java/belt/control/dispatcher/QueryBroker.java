@@ -2,7 +2,6 @@ package belt.control.dispatcher;
 
 import belt.api.SessionMessage;
 import belt.core.RandomId;
-import belt.model.NodeDescription;
 import belt.model.NodeId;
 import belt.model.RelayedQuery;
 import java.time.Duration;
@@ -17,24 +16,21 @@ import java.util.function.Consumer;
 
 /// Sends an operator's queries to nodes over their sessions and collects the responses. Thread-safe.
 public final class QueryBroker {
-    private record Connected(NodeLink link, boolean answersQueries) {}
 
     private record Key(NodeLink link, long number) {}
 
-    private final Map<NodeId, Connected> sessions = new ConcurrentHashMap<>();
+    private final Map<NodeId, NodeLink> sessions = new ConcurrentHashMap<>();
     private final Map<Key, Consumer<SessionMessage.QueryReply>> open = new ConcurrentHashMap<>();
 
     /// Starts at random, because a node may still answer the previous leader.
     private final AtomicLong numbers = new AtomicLong(RandomId.next().hashCode() * 1_000_000L);
 
-    public void connected(NodeLink link, List<String> features) {
-        sessions.put(
-                link.nodeId(), new Connected(link, features.contains(NodeDescription.QUERIES)));
+    public void connected(NodeLink link) {
+        sessions.put(link.nodeId(), link);
     }
 
     public void disconnected(NodeLink link) {
-        sessions.computeIfPresent(
-                link.nodeId(), (_, session) -> session.link().equals(link) ? null : session);
+        sessions.remove(link.nodeId(), link);
         open.keySet().stream()
                 .filter(key -> key.link().equals(link))
                 .forEach(key -> fail(key, "lost its connection to the leader"));
@@ -59,7 +55,7 @@ public final class QueryBroker {
 
     /// Sends all queries at once.
     ///
-    /// @return the replies by the index of their query; none for a node that is too old
+    /// @return the replies by the index of their query
     public Map<Integer, RelayedQuery.Reply> ask(List<RelayedQuery> queries, Duration timeout)
             throws InterruptedException {
         long startNanos = System.nanoTime();
@@ -69,20 +65,18 @@ public final class QueryBroker {
         try {
             for (int i = 0; i < queries.size(); i++) {
                 int index = i;
-                Connected session = sessions.get(queries.get(i).node());
-                if (session == null) {
+                NodeLink link = sessions.get(queries.get(i).node());
+                if (link == null) {
                     replies.put(
                             i,
                             new RelayedQuery.Reply(
                                     RelayedQuery.NO_RESPONSE,
                                     "is not connected to the leader",
                                     Duration.ZERO));
-                }
-                if (session == null || !session.answersQueries()) {
                     missing.countDown();
                     continue;
                 }
-                var key = new Key(session.link(), numbers.incrementAndGet());
+                var key = new Key(link, numbers.incrementAndGet());
                 sent.add(key);
                 open.put(
                         key,
@@ -93,8 +87,7 @@ public final class QueryBroker {
                                     new RelayedQuery.Reply(reply.status(), reply.body(), elapsed));
                             missing.countDown();
                         });
-                session.link()
-                        .send(new SessionMessage.Query(key.number(), queries.get(i).target()));
+                link.send(new SessionMessage.Query(key.number(), queries.get(i).target()));
             }
             boolean _ = missing.await(timeout.toMillis(), TimeUnit.MILLISECONDS);
         } finally {

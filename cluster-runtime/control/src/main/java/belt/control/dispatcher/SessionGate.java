@@ -128,7 +128,7 @@ public final class SessionGate {
         }
         holders.put(link.nodeId(), new Holder(link, greeting(hello)));
         unused.add(link);
-        queries.connected(link, hello.description().features());
+        queries.connected(link);
         admitted.accept(link, hello);
     }
 

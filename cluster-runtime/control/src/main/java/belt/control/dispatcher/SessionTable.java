@@ -96,7 +96,6 @@ final class SessionTable {
         var session = new Session(link);
         session.encrypts = hello.description().knowsEncryption();
         session.pendingUpdate.knowsSites = hello.description().knowsSites();
-        session.pendingUpdate.knowsLookups = hello.description().knowsLookups();
         Session old = sessions.put(node.id(), session);
         if (old != null) {
             end(old);
@@ -121,9 +120,7 @@ final class SessionTable {
                         store.read(View::restore).filter(ClusterRestore::trial).isPresent()));
         store.read(view -> view.find(AccessPolicy.KIND, AccessPolicy.NAME))
                 .ifPresent(policy -> link.send(new CertificateMessage.Access(policy)));
-        if (hello.description().knowsOperators()) {
-            link.send(new CertificateMessage.RevokedOperators(revokedOperators()));
-        }
+        link.send(new CertificateMessage.RevokedOperators(revokedOperators()));
     }
 
     private List<String> revokedOperators() {

@@ -4,18 +4,17 @@ import belt.api.VolumeMessage;
 import belt.core.Deadline;
 import belt.model.NodeId;
 import belt.model.NodeVolumes;
-import belt.store.Store;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /// Asks nodes over their sessions what is on their disks now. The autoscaler cannot ask them directly, because workers that joined by
 /// themselves have no API certificate. Thread-safe.
@@ -32,13 +31,8 @@ public final class VolumeSurveys {
 
     private record Pending(CompletableFuture<NodeVolumes> answer, Deadline expiry) {}
 
-    private final Store store;
     private final Map<NodeId, NodeLink> links = new ConcurrentHashMap<>();
     private final Map<Question, Pending> open = new ConcurrentHashMap<>();
-
-    public VolumeSurveys(Store store) {
-        this.store = store;
-    }
 
     public void connected(NodeLink link) {
         links.put(link.nodeId(), link);
@@ -60,7 +54,7 @@ public final class VolumeSurveys {
         return ask(nodes, ThreadLocalRandom.current().nextLong(Long.MAX_VALUE), OWN_TIMEOUT);
     }
 
-    /// Omits the nodes that are disconnected, too old or have not answered yet.
+    /// Omits the nodes that are disconnected or have not answered yet.
     ///
     /// @param number identifies the survey, and is random. Only answers to the same survey count, so none is older than its first request
     public Map<NodeId, NodeVolumes> ask(Set<NodeId> nodes, long number)
@@ -72,14 +66,7 @@ public final class VolumeSurveys {
             throws InterruptedException {
         open.values().removeIf(pending -> pending.expiry().passed());
         List<NodeLink> asked =
-                store.read(view ->
-                        nodes.stream()
-                                .filter(id ->
-                                        view.node(id)
-                                                .filter(node -> node.description().knowsVolumes())
-                                                .isPresent())
-                                .flatMap(id -> Optional.ofNullable(links.get(id)).stream())
-                                .toList());
+                nodes.stream().flatMap(id -> Stream.ofNullable(links.get(id))).toList();
         var awaited = new HashMap<NodeId, CompletableFuture<NodeVolumes>>();
         for (NodeLink link : asked) {
             CompletableFuture<NodeVolumes> answer =

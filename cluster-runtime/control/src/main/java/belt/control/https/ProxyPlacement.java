@@ -62,7 +62,7 @@ record ProxyPlacement(Placement placement, boolean handingOver, int size) {
                     .forEach(node -> ids.add(node.id()));
         }
         return new ProxyPlacement(
-                new Placement(constraints(view, ids), List.of(), 0, List.of()),
+                new Placement(constraints(ids), List.of(), 0, List.of()),
                 !chosen.isEmpty() && ids.size() > chosen.size(),
                 ids.size());
     }
@@ -97,26 +97,16 @@ record ProxyPlacement(Placement placement, boolean handingOver, int size) {
                 .toList();
     }
 
-    private static List<String> constraints(View view, Set<NodeId> ids) {
-        if (view.managers().stream().allMatch(node -> node.description().knowsProxyOptions())) {
-            String list = ids.stream().map(NodeId::value).sorted().collect(Collectors.joining("|"));
-            return List.of("node.id==" + (ids.isEmpty() ? "none" : list));
-        }
-        // An older manager that became leader would match no node against a list.
-        return view.nodes().stream()
-                .map(Node::id)
-                .filter(id -> !ids.contains(id))
-                .map(id -> "node.id!=" + id.value())
-                .sorted()
-                .toList();
+    private static List<String> constraints(Set<NodeId> ids) {
+        String list = ids.stream().map(NodeId::value).sorted().collect(Collectors.joining("|"));
+        return List.of("node.id==" + (ids.isEmpty() ? "none" : list));
     }
 
-    /// A paused node gets no new tasks, so it would serve outdated routes. An older beltd would send connections to a proxy that is not
-    /// listening yet.
+    /// A paused or outdated node gets no new tasks, so its routes would not be updated.
     private static boolean isUsable(Node node) {
         return node.spec().availability() == Availability.ACTIVE
                 && node.status().state() != NodeState.DOWN
-                && node.description().knowsHttps();
+                && !node.description().outdated();
     }
 
     private static boolean isLabelled(Node node) {

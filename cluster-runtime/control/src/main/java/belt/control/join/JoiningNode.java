@@ -61,7 +61,8 @@ final class JoiningNode {
                         Resources.NONE,
                         new EngineDescription("", Map.of(), List.of()),
                         new TlsInfo(cluster.rootCertificate(), "", ""),
-                        "");
+                        "",
+                        List.of());
         return new Node(
                 id,
                 0,

@@ -122,7 +122,7 @@ final class TicketServer {
                                 new Action.PutNode(node, 0)));
         // Tickets are for new machines. This report lets the autoscaler replace one that fails
         // before it can send its own.
-        if (node.description().knowsVolumes()) {
+        if (node.membership() == Membership.ACCEPTED) {
             actions.add(
                     new Action.PutResource(
                             NodeVolumes.KIND.encode(id.value(), NodeVolumes.NONE),

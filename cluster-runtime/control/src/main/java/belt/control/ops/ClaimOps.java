@@ -73,11 +73,6 @@ public final class ClaimOps {
                         .orElseThrow(() -> SwarmTexts.nodeNotFound(change.node().value()));
         VolumeClaim fresh = VolumeClaim.of(change.volume(), node).withMoving(change.moving());
         if (change.identity() != null) {
-            for (Node manager : view.managers()) {
-                if (!manager.description().knowsVolumes()) {
-                    throw SwarmTexts.managerTooOld("claim", "volume identities", manager);
-                }
-            }
             return fresh.withIdentity(change.identity());
         }
         VolumeClaim before = view.claim(change.volume()).orElse(null);
@@ -128,21 +123,10 @@ public final class ClaimOps {
     }
 
     private long committed(Action... actions) {
-        store.read(ClaimOps::requireManagers);
         if (commit.of(actions) instanceof TxResult.Committed(long version)) {
             return version;
         }
         throw SwarmTexts.outOfSequence();
-    }
-
-    /// @throws belt.core.BeltException.InvalidInput if a manager could not read a claim in the log
-    static boolean requireManagers(View view) {
-        for (Node node : view.managers()) {
-            if (!node.description().knowsClaims()) {
-                throw SwarmTexts.managerTooOld("claim", "claims on volumes", node);
-            }
-        }
-        return true;
     }
 
     /// Whether a copy is a later one than the claim names, or the claimed copy itself on a machine that has joined again with another id.

@@ -7,7 +7,6 @@ import belt.model.Cluster;
 import belt.model.ClusterRestore;
 import belt.model.ClusterSpec;
 import belt.model.ManagerLock;
-import belt.model.Node;
 import belt.model.SigningCa;
 import belt.pki.JoinToken;
 import belt.pki.storage.UnlockKey;
@@ -48,8 +47,7 @@ public final class ClusterOps {
     /// ClusterSpec#forceRotate()} begins to replace the CA, anew if that is in progress (swarm-semantics §5.5).
     ///
     /// @param version the version that the caller saw
-    /// @throws belt.core.BeltException.InvalidInput if a node's beltd is too old to follow the rotation, or if managers
-    ///     cannot be locked
+    /// @throws belt.core.BeltException.InvalidInput if managers cannot be locked
     public void update(long version, ClusterSpec spec, Rotation rotation) {
         Cluster cluster =
                 store.read(view -> Optional.ofNullable(view.cluster()))
@@ -102,20 +100,7 @@ public final class ClusterOps {
         if (!CaChange.isRequested(cluster.spec(), spec, ca)) {
             return cluster.withSpec(spec);
         }
-        store.read(ClusterOps::nodeWithoutRotation)
-                .ifPresent(node -> {
-                    throw SwarmTexts.cannotFollowRotation(node);
-                });
         return caChange.apply(cluster, spec, ca);
-    }
-
-    /// A manager that does not know rotations would stop at the first one in the log, a worker would keep its
-    /// certificate. Nodes that were never connected have reported no version; the rotation waits for them.
-    private static Optional<Node> nodeWithoutRotation(View view) {
-        return view.nodes().stream()
-                .filter(node -> !node.description().beltVersion().isEmpty())
-                .filter(node -> !node.description().knowsRootRotation())
-                .findFirst();
     }
 
     private Secret newToken(Cluster cluster) {

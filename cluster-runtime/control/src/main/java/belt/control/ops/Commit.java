@@ -10,7 +10,6 @@ import belt.store.EntryCodec;
 import belt.store.Proposer;
 import belt.store.Store;
 import belt.store.TxResult;
-import belt.store.View;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -65,14 +64,13 @@ final class Commit {
         }
     }
 
-    /// The same with a record of what is changed, if somebody asked for it and every manager can read the record.
+    /// The same with a record of what is changed, if somebody asked for it .
     private List<Action> withHistory(List<Action> actions) {
         Optional<ChangeAuthor> author = ChangeAuthor.current();
         if (store == null || author.isEmpty()) {
             return actions;
         }
-        Optional<Edit> edit =
-                store.read(view -> knowHistory(view) ? Edits.of(view, actions) : Optional.empty());
+        Optional<Edit> edit = store.read(view -> Edits.of(view, actions));
         if (edit.isEmpty()) {
             return actions;
         }
@@ -83,15 +81,9 @@ final class Commit {
         return all;
     }
 
-    /// The action that adds an entry to the history; empty without an author, or while a manager cannot read it.
-    static Optional<Action> historyEntry(View view, Edit edit) {
-        return ChangeAuthor.current()
-                .filter(_ -> knowHistory(view))
-                .map(author -> record(author, edit));
-    }
-
-    private static boolean knowHistory(View view) {
-        return view.managers().stream().allMatch(each -> each.description().knowsHistory());
+    /// The action that adds an entry to the history; empty without an author.
+    static Optional<Action> historyEntry(Edit edit) {
+        return ChangeAuthor.current().map(author -> record(author, edit));
     }
 
     private static Action record(ChangeAuthor author, Edit edit) {

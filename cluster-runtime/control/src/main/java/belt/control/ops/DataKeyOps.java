@@ -2,8 +2,6 @@ package belt.control.ops;
 
 import belt.core.Bytes;
 import belt.model.Cluster;
-import belt.model.Node;
-import belt.model.Role;
 import belt.model.StoredFile;
 import belt.model.StoredResource;
 import belt.pki.storage.DataKey;
@@ -33,7 +31,6 @@ public final class DataKeyOps {
         this.commit = new Commit(proposer);
     }
 
-    /// @throws BeltException.InvalidInput if a manager is too old
     public void rotate() {
         addKey();
         for (StoredFile listed : store.read(view -> List.copyOf(view.files()))) {
@@ -63,7 +60,6 @@ public final class DataKeyOps {
     private void addKey() {
 
         commitLatest(view -> {
-            requireSupport(view);
             Cluster cluster = cluster(view);
             DataKey key = DataKey.create(random);
             DataKey ring =
@@ -74,18 +70,6 @@ public final class DataKeyOps {
                     new Action.PutCluster(
                             cluster.withDataKey(ring.text()), cluster.meta().version()));
         });
-    }
-
-    private static void requireSupport(View view) {
-        for (Node node : view.nodes()) {
-            boolean manager =
-                    node.manager() != null
-                            || node.spec().role() == Role.MANAGER
-                            || node.spec().operations().upgrade() != null;
-            if (manager && !node.description().knowsKeyRotation()) {
-                throw SwarmTexts.managerTooOld("key", "key rotation", node);
-            }
-        }
     }
 
     private void commitLatest(Function<View, Optional<Action>> change) {

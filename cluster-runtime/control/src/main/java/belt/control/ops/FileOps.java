@@ -8,7 +8,6 @@ import belt.core.RandomId;
 import belt.model.Cluster;
 import belt.model.FileSpec;
 import belt.model.Meta;
-import belt.model.Node;
 import belt.model.ResourceChange;
 import belt.model.Service;
 import belt.model.StoredFile;
@@ -50,7 +49,7 @@ public final class FileOps {
     ///
     /// @return its id
     /// @throws belt.core.BeltException.Conflict if the name is taken
-    /// @throws belt.core.BeltException.InvalidInput if a manager's beltd is too old to store it, or it does not fit
+    /// @throws belt.core.BeltException.InvalidInput if it does not fit
     public String create(FileSpec spec) {
         if (SecretForm.find(spec.kind(), spec.name(), spec.labels()).isPresent()) {
             throw new BeltException.InvalidInput(
@@ -97,11 +96,6 @@ public final class FileOps {
                         - view.files().stream().mapToLong(file -> file.sealed().length()).sum();
         if (spec.content().length() > free) {
             throw SwarmTexts.filesTooLarge(spec, new ByteSize(Math.max(0, free)), capacity);
-        }
-        for (Node node : view.nodes()) {
-            if (node.manager() != null && !node.description().knowsFiles()) {
-                throw SwarmTexts.managerTooOld(spec.kind().toString(), "secrets and configs", node);
-            }
         }
         return Optional.ofNullable(view.cluster()).orElseThrow(SwarmTexts::noCluster);
     }

@@ -40,8 +40,7 @@ public final class NetworkOps {
     /// Stores a network and allocates its subnets.
     ///
     /// @throws belt.core.BeltException.Conflict if the name is taken
-    /// @throws belt.core.BeltException.InvalidInput if a subnet is not available, or a manager's beltd is too old to
-    ///     store it
+    /// @throws belt.core.BeltException.InvalidInput if a subnet is not available, or a manager runs without networks
     public Network create(NetworkSpec spec) {
         if (PREDEFINED.contains(spec.name())) {
             throw SwarmTexts.predefinedNetwork(spec.name(), "created");
@@ -63,17 +62,9 @@ public final class NetworkOps {
 
     private static Network allocated(View view, String id, NetworkSpec spec) {
         Cluster cluster = Optional.ofNullable(view.cluster()).orElseThrow(SwarmTexts::noCluster);
-        Optional<Node> older = IngressNetwork.olderManager(view);
-        if (older.isPresent()) {
-            throw SwarmTexts.managerTooOld("network", "networks", older.get());
-        }
-        if (spec.encrypted()) {
-            view.nodes().stream()
-                    .filter(node -> node.manager() != null && !node.description().knowsEncryption())
-                    .findFirst()
-                    .ifPresent(node -> {
-                        throw SwarmTexts.managerTooOld("network", "encrypted networks", node);
-                    });
+        Optional<Node> without = IngressNetwork.findManagerWithoutNetworks(view);
+        if (without.isPresent()) {
+            throw SwarmTexts.managerWithoutNetworks(without.get());
         }
         if (view.networkByName(spec.name()).isPresent()) {
             throw SwarmTexts.networkNameTaken(spec.name());

@@ -5,7 +5,6 @@ import belt.model.AccessEvent;
 import belt.model.Cluster;
 import belt.model.Deployment;
 import belt.model.Edit;
-import belt.model.Node;
 import belt.model.OperatorCertificate;
 import belt.model.PastChange;
 import belt.store.Action;
@@ -13,7 +12,6 @@ import belt.store.ChangeAuthor;
 import belt.store.Proposer;
 import belt.store.Store;
 import belt.store.TxResult;
-import belt.store.View;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -51,13 +49,7 @@ public final class OperatorOps {
     }
 
     /// Adds a certificate; has no effect if its serial number is known.
-    ///
-    /// @throws belt.core.BeltException.InvalidInput if a node's beltd knows no operators: it would let a revoked one in
     public void add(OperatorCertificate certificate) {
-        store.read(OperatorOps::nodeWithoutOperators)
-                .ifPresent(node -> {
-                    throw SwarmTexts.knowsNoOperators(node);
-                });
         change(known -> {
             if (find(known, certificate.serial()).isPresent()) {
                 return new Change(known, null);
@@ -196,20 +188,12 @@ public final class OperatorOps {
             }
             Edit entry = after.entry();
             if (entry != null) {
-                store.read(view -> Commit.historyEntry(view, entry)).ifPresent(actions::add);
+                Commit.historyEntry(entry).ifPresent(actions::add);
             }
             if (actions.isEmpty()
                     || commit.of(actions.toArray(Action[]::new)) instanceof TxResult.Committed) {
                 return;
             }
         }
-    }
-
-    /// Nodes that were never connected have reported no version.
-    private static Optional<Node> nodeWithoutOperators(View view) {
-        return view.nodes().stream()
-                .filter(node -> !node.description().beltVersion().isEmpty())
-                .filter(node -> !node.description().knowsOperators())
-                .findFirst();
     }
 }

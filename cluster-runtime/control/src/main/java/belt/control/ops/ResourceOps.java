@@ -107,7 +107,7 @@ public final class ResourceOps {
 
         for (ResourceChange change : changes) {
             if (isSettingsEdit(view, change)) {
-                Commit.historyEntry(view, new Edit.OfLarge(Edit.SETTINGS, change.name()))
+                Commit.historyEntry(new Edit.OfLarge(Edit.SETTINGS, change.name()))
                         .ifPresent(actions::add);
             }
         }

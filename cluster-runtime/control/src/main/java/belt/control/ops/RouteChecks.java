@@ -50,15 +50,6 @@ public final class RouteChecks {
 
         Routing routing = spec.routing().orElseThrow();
         List<Route> routes = routing.routes();
-        for (Node node : view.managers()) {
-            if (!node.description().knowsHttps()) {
-                throw SwarmTexts.managerTooOld("route", "routes", node);
-            }
-            if (!node.description().knowsProxyOptions() && routing.needsProxyOptions()) {
-                throw SwarmTexts.managerTooOld(
-                        "route", "wildcard hosts and the key protocol", node);
-            }
-        }
         requireDns(view, id, spec);
         routes.stream()
                 .filter(Route::isProtected)
@@ -161,22 +152,16 @@ public final class RouteChecks {
     }
 
     private static void requireProtection(View view, ServiceSpec spec, Protection protection) {
-        for (Node node : view.managers()) {
-            if (!node.description().knowsProtectedRoutes()) {
-                throw SwarmTexts.managerTooOld("route", "protected routes", node);
-            }
-        }
-        // An older node relays IPv6 visitors from its own address, which a private range would
-        // admit.
+        // An outdated node may relay visitors from its own address, which a private range admits.
         for (Node node : view.nodes()) {
             if (!protection.allow().isEmpty()
                     && node.status().state() == NodeState.READY
-                    && !node.description().knowsProtectedRoutes()) {
+                    && node.description().outdated()) {
                 throw wrong(
                                 spec,
                                 "allow needs a newer beltd on node "
                                         + node.description().hostname())
-                        .withRemedy("belt upgrade");
+                        .withRemedy("belt repair " + node.description().hostname());
             }
         }
         if (!protection.basicAuth().isEmpty()) {

@@ -268,9 +268,6 @@ public final class ServiceOps {
                 }
             }
         }
-        if (spec.hasClaims()) {
-            ClaimOps.requireManagers(view);
-        }
     }
 
     /// The transaction that stores the service unless something that it refers to was removed since it was checked.

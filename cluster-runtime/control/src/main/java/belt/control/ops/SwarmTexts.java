@@ -161,26 +161,6 @@ final class SwarmTexts {
                         + " created this cluster's Raft log without encryption");
     }
 
-    static BeltException cannotFollowRotation(Node node) {
-        return new BeltException.InvalidInput(
-                ControlProblem.NODE_TOO_OLD,
-                "rpc error: code = FailedPrecondition desc = node "
-                        + node.description().hostname()
-                        + " does not support CA rotation: its beltd "
-                        + node.description().beltVersion()
-                        + " is too old");
-    }
-
-    static BeltException knowsNoOperators(Node node) {
-        return new BeltException.InvalidInput(
-                ControlProblem.NODE_TOO_OLD,
-                "rpc error: code = FailedPrecondition desc = node "
-                        + node.description().hostname()
-                        + " would not reject a revoked operator: its beltd "
-                        + node.description().beltVersion()
-                        + " is too old");
-    }
-
     static BeltException operatorNotFound(String serial) {
         return new BeltException.NotFound(
                 ControlProblem.NOT_FOUND, "operator's certificate " + serial + " not found");
@@ -275,6 +255,14 @@ final class SwarmTexts {
     static BeltException notAttached(String why) {
         return new BeltException.InvalidInput(
                 ControlProblem.NETWORK_FULL, "rpc error: code = FailedPrecondition desc = " + why);
+    }
+
+    static BeltException managerWithoutNetworks(Node node) {
+        return new BeltException.InvalidInput(
+                ControlProblem.MANAGER_TOO_OLD,
+                "rpc error: code = FailedPrecondition desc = manager "
+                        + node.description().hostname()
+                        + " cannot store a network: its beltd runs without the cluster's networks");
     }
 
     static BeltException noPromotion(String why) {

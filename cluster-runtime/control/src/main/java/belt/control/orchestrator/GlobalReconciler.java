@@ -63,7 +63,8 @@ final class GlobalReconciler {
             slot.ifPresent(some -> forget(slots, some));
         } else if (!eligible(slots, node)) {
             slot.ifPresent(some -> stop(slots, some, isHandingOver(slots, node)));
-        } else if (node.spec().availability() == Availability.PAUSE) {
+        } else if (node.spec().availability() == Availability.PAUSE
+                || node.description().outdated()) {
             slot.ifPresent(some -> stop(slots, some, true));
         } else if (slot.filter(this::stands).isPresent()) {
             keeper.keep(slots, slot.get(), true);

@@ -83,10 +83,7 @@ public enum ControlProblem implements ProblemCode {
     MANAGER_UNREACHABLE("control.manager-unreachable", "Promote a node that has a public address"),
     LOG_NOT_ENCRYPTED(
             "control.log-not-encrypted",
-            "Restore the cluster from a new backup: belt cluster backup, then belt cluster restore"),
-    NODE_TOO_OLD(
-            "control.node-too-old",
-            "Upgrade beltd on the node shown in the error, or remove the node if it no longer exists");
+            "Restore the cluster from a new backup: belt cluster backup, then belt cluster restore");
 
     private final String id;
     private final String fix;

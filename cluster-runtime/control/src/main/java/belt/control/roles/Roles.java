@@ -4,23 +4,19 @@ import belt.api.Message;
 import belt.api.RoleMessage;
 import belt.core.BeltException;
 import belt.core.Loop;
-import belt.model.Cluster;
 import belt.model.ContainerFeatures;
 import belt.model.ManagerPeer;
+import belt.model.MinimumVersion;
 import belt.model.Node;
 import belt.model.NodeCondition;
 import belt.model.NodeDescription;
 import belt.model.NodeId;
 import belt.model.NodeState;
 import belt.model.Role;
-import belt.model.dns.DnsSettings;
-import belt.model.route.Route;
-import belt.model.route.Routing;
 import belt.store.Action;
 import belt.store.Change;
 import belt.store.Proposer;
 import belt.store.Store;
-import belt.store.SystemState;
 import belt.store.View;
 import belt.store.Watch;
 import java.time.Duration;
@@ -154,79 +150,25 @@ public final class Roles implements AutoCloseable {
     /// stop, but still count as a manager.
     public static Optional<String> tooOld(View view, Node candidate) {
         NodeDescription node = candidate.description();
-        Cluster cluster = view.cluster();
-        if (!view.files().isEmpty() && !node.knowsFiles()) {
-            return tooOld(node, "secrets and configs");
+        String refusal = "node " + node.hostname() + " cannot become a manager: its beltd ";
+        if (node.outdated()) {
+            return Optional.of(
+                    refusal
+                            + node.beltVersion()
+                            + " is older than "
+                            + MinimumVersion.TEXT
+                            + "; run belt repair "
+                            + node.hostname());
         }
         if (!view.networks().isEmpty() && !node.knowsNetworks()) {
-            return tooOld(node, "networks");
+            return Optional.of(refusal + "runs without the cluster's networks");
         }
-        if (hasEncrypted(view) && !node.knowsEncryption()) {
-            return tooOld(node, "encrypted networks");
-        }
-        if (!view.history().isEmpty() && !node.knowsHistory()) {
-            return tooOld(node, "history");
-        }
-        if (!node.knowsClaims()
-                && (!view.claims().isEmpty()
-                        || view.services().stream().anyMatch(each -> each.spec().hasClaims()))) {
-            return tooOld(node, "claims on volumes");
-        }
-        if (!node.knowsVolumes() && SystemState.isMigrated(view)) {
-            return tooOld(node, "volume identities");
-        }
-        if (!view.services().stream()
-                .map(service -> ContainerFeatures.CURRENT.requiredBy(service.spec().container()))
-                .allMatch(node.features()::containsAll)) {
-            return tooOld(node, "container settings");
-        }
-        if (!node.knowsStateResources() && SystemState.isMigrated(view)) {
-            return tooOld(node, "state format");
-        }
-        if (!node.knowsDns()
-                && (!view.resources(DnsSettings.KIND).isEmpty()
-                        || view.services().stream()
-                                .flatMap(each -> each.spec().routes().stream())
-                                .anyMatch(Route::needsDnsChallenge))) {
-            return tooOld(node, "DNS settings");
-        }
-        if (!node.knowsProxyOptions()
-                && view.services().stream()
-                        .flatMap(each -> each.spec().routing().stream())
-                        .anyMatch(Routing::needsProxyOptions)) {
-            return tooOld(node, "wildcard and h2c routes");
-        }
-        if (!node.knowsProtectedRoutes()
-                && view.services().stream()
-                        .flatMap(each -> each.spec().routes().stream())
-                        .anyMatch(Route::isProtected)) {
-            return tooOld(node, "protected routes");
-        }
-        if (cluster == null) {
-            return Optional.empty();
-        }
-        if (cluster.hasOtherSigner() && !node.knowsRootRotation()) {
-            return tooOld(node, "CA rotation");
-        }
-        if (cluster.lock() != null && !node.knowsRaftKey()) {
-            return tooOld(node, "encrypted log");
-        }
-        return !cluster.operators().isEmpty() && !node.knowsOperators()
-                ? tooOld(node, "operators")
-                : Optional.empty();
-    }
-
-    private static Optional<String> tooOld(NodeDescription node, String since) {
-        return Optional.of(
-                "node "
-                        + node.hostname()
-                        + " cannot become a manager: its beltd is too old for the "
-                        + since
-                        + " of this cluster");
-    }
-
-    private static boolean hasEncrypted(View view) {
-        return view.networks().stream().anyMatch(each -> each.spec().encrypted());
+        return view.services().stream()
+                        .map(service ->
+                                ContainerFeatures.CURRENT.requiredBy(service.spec().container()))
+                        .allMatch(node.features()::containsAll)
+                ? Optional.empty()
+                : Optional.of(refusal + "is too old for the container settings of this cluster");
     }
 
     private void reconcile() throws InterruptedException {

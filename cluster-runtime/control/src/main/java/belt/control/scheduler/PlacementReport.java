@@ -153,7 +153,8 @@ public final class PlacementReport {
     private static List<Obstacle> obstacles(Filter filter, NodeTable table, int index, Need need) {
         Candidate node = table.candidate(index);
         return switch (filter) {
-            case READY -> List.of(unusable(table.node(index)));
+            case VERSION -> plain(filter.summary(node), "run belt repair " + node.hostname());
+            case READY -> node.host().outdated() ? List.of() : List.of(unusable(table.node(index)));
             case RESOURCES -> missing(table.capacity(index), need.demand);
             case CONSTRAINTS ->
                     need.eligibility.requirements.constraints().stream()
@@ -167,15 +168,7 @@ public final class PlacementReport {
                     plain(
                             "the limit of " + need.demand.maxReplicas() + " per node is reached",
                             "allow " + (need.counts.of(index) + 1) + " tasks per node");
-            case PLATFORM,
-                    PLUGINS,
-                    LIVE_ENGINE,
-                    ENGINE,
-                    FILES,
-                    NETWORKS,
-                    SETTINGS,
-                    ENCRYPTION,
-                    WIREGUARD ->
+            case PLATFORM, PLUGINS, LIVE_ENGINE, ENGINE, NETWORKS, SETTINGS, WIREGUARD ->
                     plain(filter.summary(node), "");
         };
     }

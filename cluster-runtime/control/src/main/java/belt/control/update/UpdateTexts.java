@@ -1,5 +1,6 @@
 package belt.control.update;
 
+import belt.model.MinimumVersion;
 import belt.model.TaskId;
 import belt.model.UpdateStatus;
 import belt.model.UpdateStatus.State;
@@ -70,5 +71,11 @@ public final class UpdateTexts {
 
     static String taskFailed(TaskId task) {
         return " due to failure or early termination of task " + task;
+    }
+
+    static String outdatedNode(String node) {
+        return UpdateStatus.OUTDATED_NODE
+                + "beltd on %s is older than %s; run belt repair %s"
+                        .formatted(node, MinimumVersion.TEXT, node);
     }
 }

@@ -32,6 +32,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -280,7 +281,21 @@ public final class Updater {
         }
     }
 
+    /// An outdated node gets no new tasks, so one that is stopped there might find no other place.
+    private Optional<Node> findOutdatedNode(ServiceSlots slots, Slot slot) {
+        return decisions.live(slot).stream()
+                .filter(task -> !orchestratorState.onInvalidNode(slots.service(), task))
+                .flatMap(task -> Stream.ofNullable(orchestratorState.node(task.nodeId())))
+                .filter(node -> node.description().outdated())
+                .findFirst();
+    }
+
     private void begin(ServiceSlots slots, UpdateRun run, Slot slot) {
+        Optional<Node> outdated = findOutdatedNode(slots, slot);
+        if (outdated.isPresent()) {
+            run.obstacle = UpdateTexts.outdatedNode(outdated.get().description().hostname());
+            return;
+        }
         Task serving = findServing(slots, slot).orElse(null);
         if (serving != null && startsFirst(slots, run, slot)) {
             // A former leader or a paused update may have left a replacement that does not run yet.

@@ -1,15 +1,12 @@
 package belt.control.ca;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import belt.control.Specs;
 import belt.control.SteppedCluster;
 import belt.control.ops.ClusterOps;
 import belt.control.ops.NodeOps;
-import belt.control.problem.ControlProblem;
 import belt.control.roles.RaftMembership;
-import belt.core.BeltException;
 import belt.model.Cluster;
 import belt.model.ClusterSpec;
 import belt.model.Node;
@@ -144,19 +141,6 @@ class RootRotationTest {
         renew(one);
 
         assertThat(stored().rootCertificate()).isEqualTo(second.rootCertificate());
-    }
-
-    @Test
-    void aNodeThatCannotFollowIsNamedBeforeAnythingChanges() {
-        Node old = cluster.join(Specs.node("old"));
-
-        assertThatThrownBy(this::rotate)
-                .isInstanceOfSatisfying(
-                        BeltException.InvalidInput.class,
-                        e -> assertThat(e.code()).isEqualTo(ControlProblem.NODE_TOO_OLD))
-                .hasMessageContaining("node old does not support CA rotation")
-                .hasMessageContaining(old.description().beltVersion());
-        assertThat(stored().rotation()).isNull();
     }
 
     @Test

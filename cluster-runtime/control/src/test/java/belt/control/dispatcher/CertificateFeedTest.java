@@ -129,13 +129,4 @@ class CertificateFeedTest {
         describe(cluster.store.read(view -> view.nodes().iterator().next()), former, next);
         assertThat(publish()).hasSize(1);
     }
-
-    @Test
-    void anOlderBeltdIsLeftAlone() {
-        Node node = cluster.join(Specs.node("old"));
-        sessions.put(node.id(), new Session(new FakeLink(node.id(), sent::add)));
-        feed.open(now);
-        change(stored().withRotation(rotation));
-        assertThat(publish()).isEmpty();
-    }
 }

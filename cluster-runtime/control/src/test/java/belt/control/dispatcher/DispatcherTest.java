@@ -121,8 +121,8 @@ class DispatcherTest {
     void everyNodeLearnsWhomToRefuse() throws Exception {
         var cluster = new SteppedCluster();
         cluster.propose(new Action.PutCluster(Specs.cluster(ClusterCa.create(cluster.clock)), 0));
-        Node early = cluster.join(Specs.withOperators(Specs.node("early")));
-        Node late = cluster.join(Specs.withOperators(Specs.node("late")));
+        Node early = cluster.join(Specs.node("early"));
+        Node late = cluster.join(Specs.node("late"));
         var operators = new OperatorOps(cluster.store, cluster.log, cluster.clock);
         Instant now = cluster.clock.instant();
         try (var dispatcher = dispatcher(cluster, DispatcherSettings.DEFAULT)) {

@@ -12,6 +12,7 @@ import belt.model.Cluster;
 import belt.model.EndpointMode;
 import belt.model.EndpointSpec;
 import belt.model.Meta;
+import belt.model.MinimumVersion;
 import belt.model.Network;
 import belt.model.NetworkAttachment;
 import belt.model.NetworkAttachmentConfig;
@@ -106,7 +107,7 @@ abstract class FedNodes {
         network("back", 2, false);
         watch = cluster.store.watch(_ -> {});
         for (int i = 0; i < 4; i++) {
-            connect(cluster.join(withNetworks(Specs.node("n" + i), NodeDescription.SUBSCRIPTIONS)));
+            connect(cluster.join(withNetworks(Specs.node("n" + i))));
         }
         cluster.lead();
         feed.open();
@@ -124,10 +125,9 @@ abstract class FedNodes {
                         said.tls(),
                         said.beltVersion(),
                         Stream.concat(
-                                        Stream.of(
-                                                NodeDescription.FILES,
-                                                NodeDescription.NETWORKS,
-                                                NodeDescription.LOOKUPS),
+                                        Stream.concat(
+                                                MinimumVersion.FEATURES.stream(),
+                                                Stream.of(NodeDescription.NETWORKS)),
                                         Stream.of(moreFeatures))
                                 .toList()));
     }
@@ -153,7 +153,6 @@ abstract class FedNodes {
         var link = new Told(node.id());
         told.put(node.id(), link);
         var session = new Session(link);
-        session.pendingUpdate.knowsLookups = node.description().knowsLookups();
         feed.greet(session, node);
         return session;
     }

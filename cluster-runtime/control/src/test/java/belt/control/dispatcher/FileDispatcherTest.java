@@ -31,7 +31,7 @@ class FileDispatcherTest {
 
     private final SteppedCluster cluster = new SteppedCluster();
     private final FileDispatcher desk = new FileDispatcher(cluster.store);
-    private Node old;
+    private Node idle;
     private Node node;
     private String wanted;
     private String other;
@@ -41,8 +41,7 @@ class FileDispatcherTest {
     void aServiceWithASecret() {
         cluster.propose(
                 new Action.PutCluster(RecordCodec.of(Cluster.class).decode(new byte[0]), 0));
-        old = cluster.join(Specs.node("old"));
-        node = cluster.join(Specs.withFiles(Specs.node("new")));
+        node = cluster.join(Specs.node("busy"));
         cluster.lead();
         var files = new FileOps(cluster.store, cluster.log);
         wanted = files.create(new FileSpec(FileKind.SECRET, "a", Map.of(), "golang", CONTENT));
@@ -57,6 +56,7 @@ class FileDispatcherTest {
                 .hasSize(3)
                 .allSatisfy(each -> assertThat(each.nodeId()).isEqualTo(node.id()));
         task = cluster.running(web).getFirst();
+        idle = cluster.join(Specs.node("idle"));
     }
 
     @Test
@@ -69,7 +69,7 @@ class FileDispatcherTest {
     @Test
     void givesNothingElse() {
         assertRefused(desk.answer(node.id(), new FileRequest(task.id(), other)));
-        assertRefused(desk.answer(old.id(), new FileRequest(task.id(), wanted)));
+        assertRefused(desk.answer(idle.id(), new FileRequest(task.id(), wanted)));
 
         cluster.propose(new Action.DesireTasks(List.of(task.number()), TaskState.SHUTDOWN));
         assertRefused(desk.answer(node.id(), new FileRequest(task.id(), wanted)));

@@ -66,7 +66,7 @@ class NetworkFeedTest extends FedNodes {
     }
 
     @Test
-    void anOlderNodeLearnsOfNoTaskInAnotherSite() {
+    void aNodeWithoutSitesLearnsOfNoTaskInAnotherSite() {
         Node old = cluster.join(withNetworks(Specs.node("old")));
         connect(old).pendingUpdate.knowsSites = false;
         Node far = joinAt("far", new Location("cloud", "198.51.100.7"), 1500);

@@ -11,6 +11,7 @@ import belt.model.Availability;
 import belt.model.Dialect;
 import belt.model.EngineDescription;
 import belt.model.ManagerPeer;
+import belt.model.MinimumVersion;
 import belt.model.Node;
 import belt.model.NodeCondition;
 import belt.model.NodeDescription;
@@ -26,6 +27,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -463,7 +465,8 @@ class NodeLivenessTest {
                         engine,
                         known.tls(),
                         known.beltVersion(),
-                        List.of(features)));
+                        Stream.concat(MinimumVersion.FEATURES.stream(), Stream.of(features))
+                                .toList()));
     }
 
     private void greet() {

@@ -10,7 +10,6 @@ import belt.api.NetworkMessage.ServiceKey;
 import belt.api.NetworkMessage.Subscribe;
 import belt.control.Specs;
 import belt.model.Node;
-import belt.model.NodeDescription;
 import belt.model.OnDemandLabel;
 import belt.model.Service;
 import belt.model.ServiceId;
@@ -44,7 +43,7 @@ class OnDemandNetworkTest extends FedNodes {
     @BeforeEach
     void sixteenNodes() {
         for (int i = 4; i < 16; i++) {
-            connect(cluster.join(withNetworks(Specs.node("n" + i), NodeDescription.SUBSCRIPTIONS)));
+            connect(cluster.join(withNetworks(Specs.node("n" + i))));
         }
         changeLeader();
     }
@@ -63,7 +62,6 @@ class OnDemandNetworkTest extends FedNodes {
     private void reconnect(Told link) {
         Node node = cluster.node(link.id);
         var session = new Session(link);
-        session.pendingUpdate.knowsLookups = true;
         sessions.put(node.number(), session);
         feed.restore(node.number(), link.table.subscriptions());
         feed.greet(session, node);
@@ -309,22 +307,13 @@ class OnDemandNetworkTest extends FedNodes {
                     subscribe(node, INGRESS, one, "");
                     entries.put(one, node);
                 }
-                case 5 ->
-                        changeVersion(
-                                cluster.node(
-                                        link(List.copyOf(sessions.keySet()).get(random.nextInt(3)))
-                                                .id),
-                                entries,
-                                calls);
                 default -> {
-                    if (!isLegacy(hosts(one).getFirst())) {
-                        call(
-                                one,
-                                definition(hosts(other).getFirst(), other)
-                                        .virtualAddresses()
-                                        .getFirst());
-                        calls.add(List.of(one, other));
-                    }
+                    call(
+                            one,
+                            definition(hosts(other).getFirst(), other)
+                                    .virtualAddresses()
+                                    .getFirst());
+                    calls.add(List.of(one, other));
                 }
             }
             settle();
@@ -333,7 +322,6 @@ class OnDemandNetworkTest extends FedNodes {
                 assertReaches(when, FRONT, hosts(call.getFirst()), call.getLast());
                 assertReaches(when, FRONT, hosts(call.getLast()), call.getFirst());
             }
-            entries.values().removeIf(this::isLegacy);
             entries.forEach(
                     (service, entry) -> assertReaches(when, INGRESS, List.of(entry), service));
             sessions.keySet().forEach(each -> assertCurrent(when, each));
@@ -343,23 +331,6 @@ class OnDemandNetworkTest extends FedNodes {
         assertThat(told.values())
                 .flatMap(each -> each.table.all().services())
                 .allMatch(each -> each.key().service().equals(anchor));
-    }
-
-    private boolean isLegacy(long node) {
-        return !cluster.node(link(node).id).description().knowsSubscriptions();
-    }
-
-    /// A legacy node does not keep subscriptions.
-    private void changeVersion(
-            Node node, Map<ServiceId, Long> entries, Set<List<ServiceId>> calls) {
-        Node next =
-                isLegacy(node.number())
-                        ? withNetworks(node, NodeDescription.SUBSCRIPTIONS)
-                        : withNetworks(node);
-        cluster.propose(
-                new Action.DescribeNode(node.id(), next.description(), node.status().address()));
-        entries.values().removeIf(each -> each == node.number());
-        calls.removeIf(call -> hosts(call.getFirst()).contains(node.number()));
     }
 
     private void assertReaches(String when, String network, List<Long> nodes, ServiceId service) {
@@ -380,7 +351,7 @@ class OnDemandNetworkTest extends FedNodes {
         }
     }
 
-    /// A node has nothing obsolete. A legacy node has everything, and all nodes can reply to it.
+    /// A node has nothing obsolete.
     private void assertCurrent(String when, long node) {
         NetworkUpdate all = anew(link(node).id);
         List<Endpoint> known =
@@ -396,10 +367,7 @@ class OnDemandNetworkTest extends FedNodes {
                 .as(when)
                 .filteredOn(
                         each -> cluster.running(each.owner().service()).size() <= LIMITS.tasks())
-                .filteredOn(each ->
-                        isLegacy(node)
-                                || each.node() == node
-                                || (isLegacy(each.node()) && each.key().network().equals(FRONT)))
+                .filteredOn(each -> each.node() == node)
                 .allMatch(each -> known.contains(each.resting()));
     }
 }

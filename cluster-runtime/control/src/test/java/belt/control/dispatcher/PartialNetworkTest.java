@@ -144,16 +144,6 @@ class PartialNetworkTest extends FedNodes {
     }
 
     @Test
-    void anOlderNodeIsToldOfAll() {
-        Node old = add(Specs.withNetworks(Specs.node("old")));
-        web();
-
-        assertThat(table(old).endpoints(FRONT)).hasSize(24).allMatch(Endpoint::serving);
-        assertThat(table(old).endpoints(INGRESS)).hasSize(24).allMatch(Endpoint::serving);
-        check("with an older node");
-    }
-
-    @Test
     void aTaskIsStoppedOnceTheNodesThatKnowItHaveConfirmed() {
         Task task = cluster.running(web()).getFirst();
 

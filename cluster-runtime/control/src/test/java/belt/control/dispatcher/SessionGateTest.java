@@ -49,13 +49,7 @@ class SessionGateTest {
         NodeDescription node = Specs.node("n").description();
         var description =
                 new NodeDescription(
-                        "n",
-                        node.platform(),
-                        node.resources(),
-                        node.engine(),
-                        node.tls(),
-                        "1",
-                        List.of(NodeDescription.QUERIES));
+                        "n", node.platform(), node.resources(), node.engine(), node.tls(), "1");
         gate.greeted(
                 link,
                 new SessionMessage.Hello(

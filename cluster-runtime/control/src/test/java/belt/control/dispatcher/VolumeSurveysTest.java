@@ -17,8 +17,8 @@ class VolumeSurveysTest {
     @Test
     void aLateAnswerCountsForItsOwnSurveyOnly() throws InterruptedException {
         var cluster = new SteppedCluster();
-        NodeId slow = cluster.join(Specs.withVolumes(Specs.node("slow"))).id();
-        var surveys = new VolumeSurveys(cluster.store);
+        NodeId slow = cluster.join(Specs.node("slow")).id();
+        var surveys = new VolumeSurveys();
         var sent = new ArrayList<Message>();
         surveys.connected(new FakeLink(slow, sent::add));
         assertThat(surveys.ask(Set.of(slow), 7, Duration.ZERO)).isEmpty();

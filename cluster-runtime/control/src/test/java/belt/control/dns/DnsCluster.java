@@ -46,7 +46,7 @@ final class DnsCluster {
     DnsCluster(TestZone zone, String network) {
         this.zone = zone;
         for (int i = 1; i <= 4; i++) {
-            Node node = Specs.withHttps(Specs.node("worker" + i));
+            Node node = Specs.withNetworks(Specs.node("worker" + i));
             nodes.add(
                     cluster.join(
                                     node.withDescription(

@@ -42,7 +42,7 @@ final class MonitoredCluster {
         cluster.propose(new Action.PutCluster(Specs.cluster(ClusterCa.create(cluster.clock)), 0));
         manager =
                 cluster.join(
-                                Specs.withStateResources(Specs.node("m1"))
+                                Specs.node("m1")
                                         .withRole(
                                                 Role.MANAGER,
                                                 new ManagerPeer("m1:2378", "m1:2377", "")))

@@ -41,7 +41,7 @@ import org.junit.jupiter.api.Test;
 class RecoveryRulesTest {
     private final MonitoredCluster world = new MonitoredCluster();
     private final SteppedCluster cluster = world.cluster;
-    private final NodeId holder = cluster.join(Specs.withBackups(Specs.node("w2"))).id();
+    private final NodeId holder = cluster.join(Specs.withContainerFeatures(Specs.node("w2"))).id();
 
     @BeforeEach
     void backUp() {

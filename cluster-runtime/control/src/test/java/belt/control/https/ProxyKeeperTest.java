@@ -115,11 +115,6 @@ class ProxyKeeperTest {
                 .forEach((spec, words) ->
                         assertThatThrownBy(() -> world.services.create(spec))
                                 .hasMessageContaining(words));
-
-        world.joinManager(Specs.withNetworks(Specs.node("old")));
-        assertThatThrownBy(() ->
-                        world.services.create(routed("other", "front", "route.1.host=b.test")))
-                .hasMessageContaining("manager old");
     }
 
     @Test
@@ -135,8 +130,8 @@ class ProxyKeeperTest {
 
     @Test
     void runsOnLabelledNodesAndNeverOnOlderOnes() {
-        Node edge = cluster.join(Specs.withHttps(Specs.node("edge")));
-        Node old = cluster.join(Specs.withNetworks(Specs.node("old")));
+        Node edge = cluster.join(Specs.withNetworks(Specs.node("edge")));
+        Node old = cluster.join(Specs.outdated(Specs.node("old")));
         world.services.create(routed("web", "front", "route.1.host=a.test"));
         world.keepProxy();
         assertThat(tasks()).extracting(Task::nodeId).hasSize(2).doesNotContain(old.id());
@@ -239,7 +234,7 @@ class ProxyKeeperTest {
         assertThatThrownBy(() -> world.services.create(spec))
                 .hasMessageContaining("line 1")
                 .hasMessageNotContaining("hunter2");
-        cluster.join(Specs.withNetworks(Specs.node("old")));
+        cluster.join(Specs.outdated(Specs.node("old")));
         assertThatThrownBy(() ->
                         world.services.create(
                                 routed(
@@ -259,7 +254,7 @@ class ProxyKeeperTest {
 
     /// Scales a routed service beyond its subnet, in a cluster with two proxies.
     private ServiceId fill(String subnet) {
-        cluster.join(Specs.withHttps(Specs.node("edge")));
+        cluster.join(Specs.withNetworks(Specs.node("edge")));
         world.network("small", subnet);
         ServiceId web = world.services.create(routed("web", "small", "route.1.host=a.test"));
         world.keepProxy();

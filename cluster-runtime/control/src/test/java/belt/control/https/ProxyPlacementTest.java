@@ -35,7 +35,7 @@ class ProxyPlacementTest {
     }
 
     private NodeId join(String name) {
-        return cluster.join(Specs.withHttps(Specs.node(name))).id();
+        return cluster.join(Specs.withNetworks(Specs.node(name))).id();
     }
 
     private NodeId joinLabelled() {
@@ -115,16 +115,6 @@ class ProxyPlacementTest {
 
         first.forEach(cluster::down);
         assertThat(serving()).hasSize(3);
-    }
-
-    @Test
-    void usesOnlyPlainConstraintsWhileAManagerIsOlder() {
-        NodeId edge = joinLabelled();
-        world.joinManager(Specs.withNetworks(Specs.node("old")));
-        assertThat(serving()).containsExactly(edge);
-        assertThat(world.proxy().spec().task().placement().constraints())
-                .hasSize(2)
-                .allMatch(each -> each.startsWith("node.id!="));
     }
 
     @Test

@@ -62,7 +62,7 @@ public final class RoutedCluster {
                                 4789,
                                 List.of()),
                         0));
-        joinManager(Specs.withHttps(Specs.node("manager1")));
+        joinManager(Specs.withNetworks(Specs.node("manager1")));
         for (String name : List.of("front", "back")) {
             network(name);
         }

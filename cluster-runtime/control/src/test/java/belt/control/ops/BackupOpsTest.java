@@ -44,7 +44,7 @@ import org.junit.jupiter.api.Test;
 class BackupOpsTest {
     private final SteppedCluster cluster = new SteppedCluster();
     private final BackupOps backups = new BackupOps(cluster.store, cluster.log);
-    private final NodeId node = cluster.join(Specs.withVolumes(Specs.node("node1"))).id();
+    private final NodeId node = cluster.join(Specs.node("node1")).id();
 
     @BeforeEach
     void claimVolumes() {

@@ -41,7 +41,7 @@ class FileOpsTest {
     void oneManager() {
         cluster.propose(
                 new Action.PutCluster(RecordCodec.of(Cluster.class).decode(new byte[0]), 0));
-        join(Specs.withFiles(Specs.node("manager1")));
+        join(Specs.node("manager1"));
     }
 
     private void join(Node node) {
@@ -102,17 +102,6 @@ class FileOpsTest {
                 .isInstanceOf(BeltException.Conflict.class)
                 .hasMessage("rpc error: code = AlreadyExists desc = secret KEY already exists")
                 .hasFieldOrPropertyWithValue("code", ControlProblem.FILE_NAME_TAKEN);
-    }
-
-    @Test
-    void storesNothingThatAnOlderManagerCouldNotRead() {
-        join(Specs.node("manager2"));
-
-        assertThatThrownBy(() -> files.create(spec(FileKind.CONFIG, "key")))
-                .isInstanceOfSatisfying(
-                        BeltException.InvalidInput.class,
-                        e -> assertThat(e.code()).isEqualTo(ControlProblem.MANAGER_TOO_OLD))
-                .hasMessageContaining("manager manager2 cannot store a config");
     }
 
     @Test

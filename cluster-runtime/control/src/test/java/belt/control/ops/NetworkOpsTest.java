@@ -148,15 +148,15 @@ class NetworkOpsTest {
     }
 
     @Test
-    void waitsWithIngressForTheLastOlderManager() {
-        Node old = cluster.join(manager(Specs.withFiles(Specs.node("manager2"))));
+    void waitsWithIngressForAManagerWithoutNetworks() {
+        Node old = cluster.join(manager(Specs.node("manager2")));
         cluster.lead();
         cluster.settle();
         assertThat(cluster.store.<Boolean>read(view -> view.networks().isEmpty())).isTrue();
         assertThatThrownBy(() -> networks.create(spec("shop")))
                 .hasMessage(
                         "rpc error: code = FailedPrecondition desc = manager manager2 cannot store a"
-                                + " network: its beltd is too old for networks");
+                                + " network: its beltd runs without the cluster's networks");
 
         cluster.propose(
                 new Action.DescribeNode(
@@ -309,12 +309,8 @@ class NetworkOpsTest {
     }
 
     @Test
-    void encryptedNetworksNeedManagersAndNodesThatEncrypt() {
+    void encryptedNetworksNeedNodesThatEncrypt() {
         NetworkSpec safe = spec("safe", Map.of(NetworkSpec.ENCRYPTED, "true"), false, false);
-        assertThatThrownBy(() -> networks.create(safe))
-                .hasMessageEndingWith(
-                        "manager manager1 cannot store a network: its beltd is too old for encrypted"
-                                + " networks");
         describe(Specs.withEncryption(manager, ""));
         Network network = networks.create(safe);
         assertThatThrownBy(() -> networks.attach(container(network)))

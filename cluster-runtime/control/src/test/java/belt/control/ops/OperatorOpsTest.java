@@ -5,10 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import belt.control.Specs;
 import belt.control.SteppedCluster;
-import belt.control.problem.ControlProblem;
 import belt.core.BeltException;
 import belt.model.Cluster;
-import belt.model.Node;
 import belt.model.OperatorCertificate;
 import belt.pki.ClusterCa;
 import belt.store.Action;
@@ -62,21 +60,6 @@ class OperatorOpsTest {
         ops.add(certificate("2e", "ada", Duration.ofDays(1)));
 
         assertThat(stored()).extracting(OperatorCertificate::name).containsExactly("ada");
-    }
-
-    @Test
-    void everyNodeMustKnowThatACertificateCanBeRevoked() {
-        Node old = cluster.join(Specs.node("old"));
-
-        assertThatThrownBy(() -> ops.add(certificate("1f", "ada", Duration.ofDays(1))))
-                .hasMessageContaining("node old")
-                .isInstanceOfSatisfying(
-                        BeltException.InvalidInput.class,
-                        e -> assertThat(e.code()).isEqualTo(ControlProblem.NODE_TOO_OLD));
-
-        cluster.propose(new Action.RemoveNode(old.id()));
-        ops.add(certificate("1f", "ada", Duration.ofDays(1)));
-        assertThat(stored()).hasSize(1);
     }
 
     @Test

@@ -9,15 +9,11 @@ import belt.control.Specs;
 import belt.control.SteppedCluster;
 import belt.control.ops.NodeOps;
 import belt.control.problem.ControlProblem;
-import belt.core.Bytes;
-import belt.model.FileKind;
 import belt.model.Location;
-import belt.model.Meta;
 import belt.model.Node;
 import belt.model.NodeId;
 import belt.model.NodeSpec;
 import belt.model.Role;
-import belt.model.StoredFile;
 import belt.pki.ClusterCa;
 import belt.store.Action;
 import java.util.List;
@@ -80,15 +76,12 @@ class RolesTest {
     }
 
     @Test
-    void aNodeThatCannotReadWhatIsStoredBecomesNoManager() throws Exception {
-        cluster.propose(
-                new Action.PutFile(
-                        new StoredFile(
-                                FileKind.SECRET, "f", Meta.NEW, "key", Map.of(), "", Bytes.empty()),
-                        0));
-        Node old = cluster.join(Specs.node("old"));
+    void anOutdatedNodeBecomesNoManager() throws Exception {
+        Node current = Specs.node("old");
+        Node old = cluster.join(Specs.outdated(current));
         var nodes = new NodeOps(cluster.store, cluster.log, group);
-        String text = "node old cannot become a manager: its beltd is too old for the secrets";
+        String text =
+                "node old cannot become a manager: its beltd 0.3.0 is older than 0.4.0; run belt repair old";
 
         assertThatThrownBy(() -> nodes.update(old.id(), old.meta().version(), manager(old)))
                 .hasMessageContaining(text);
@@ -103,9 +96,7 @@ class RolesTest {
             assertThat(ask(roles, old.id())).startsWith(text);
             assertThat(group.members()).doesNotContainKey(old.id());
 
-            cluster.propose(
-                    new Action.DescribeNode(
-                            old.id(), Specs.withFiles(old).description(), "10.0.0.1"));
+            cluster.propose(new Action.DescribeNode(old.id(), current.description(), "10.0.0.1"));
             assertThat(ask(roles, old.id())).isEmpty();
             assertThat(group.members()).containsKey(old.id());
         }

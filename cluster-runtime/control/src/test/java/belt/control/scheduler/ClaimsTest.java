@@ -40,7 +40,7 @@ class ClaimsTest {
     @BeforeEach
     void threeNodes() {
         for (int i = 1; i <= 3; i++) {
-            nodes.add(cluster.join(Specs.withClaims(Specs.node("node" + i))).id());
+            nodes.add(cluster.join(Specs.node("node" + i)).id());
         }
         cluster.lead();
         cluster.settle();

@@ -37,7 +37,7 @@ class HostGroupTest {
     @BeforeEach
     void threeNodes() {
         for (int i = 1; i <= 3; i++) {
-            nodes.add(cluster.join(Specs.withVolumes(Specs.node("node" + i))).id());
+            nodes.add(cluster.join(Specs.node("node" + i)).id());
         }
         cluster.lead();
     }

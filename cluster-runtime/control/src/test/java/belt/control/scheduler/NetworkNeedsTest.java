@@ -7,7 +7,6 @@ import belt.control.SteppedCluster;
 import belt.model.Meta;
 import belt.model.Network;
 import belt.model.NetworkSpec;
-import belt.model.Privileges;
 import belt.model.ServiceId;
 import belt.model.TaskState;
 import belt.store.Action;
@@ -98,12 +97,12 @@ class NetworkNeedsTest {
 
     @Test
     void nodesThatDoNotKnowNetworksGetNoTaskOnOne() {
-        cluster.join(Specs.withFiles(Specs.node("old")));
+        cluster.join(Specs.node("old"));
         cluster.propose(new Action.PutNetwork(network("shop", "10.1.0.0/24"), 0));
         lead();
         ServiceId web = cluster.create(Specs.on(Specs.replicated("web", 1), "shop"));
         cluster.settle();
-        expectReason(web, "no suitable node (beltd too old for networks and privileges on 1 node)");
+        expectReason(web, "no suitable node (no cluster networking on 1 node)");
         ServiceId host = cluster.create(Specs.on(Specs.replicated("proxy", 1), "host"));
         cluster.settle();
         assertThat(cluster.running(host)).hasSize(1);
@@ -111,7 +110,6 @@ class NetworkNeedsTest {
 
     @Test
     void tasksOnEncryptedNetworksNeedNodesWithWireGuard() {
-        cluster.join(Specs.withNetworks(Specs.node("old")));
         cluster.join(Specs.withEncryption(Specs.node("bare1"), ""));
         cluster.join(Specs.withEncryption(Specs.node("bare2"), ""));
         var options = Map.of(NetworkSpec.ENCRYPTED, "");
@@ -121,26 +119,8 @@ class NetworkNeedsTest {
         cluster.settle();
         expectReason(
                 web,
-                "no suitable node (packages wireguard-tools and wireguard-go missing on 2 nodes;"
-                        + " beltd too old for encrypted networks on 1 node)");
+                "no suitable node (packages wireguard-tools and wireguard-go missing on 2 nodes)");
         cluster.join(Specs.withEncryption(Specs.node("new"), "key"));
-        cluster.settle();
-        assertThat(cluster.running(web)).hasSize(1);
-    }
-
-    @Test
-    void nodesThatWouldRunATaskWithOtherPrivilegesGetNone() {
-        cluster.join(Specs.withFiles(Specs.node("old")));
-        lead();
-        var confined = new Privileges(true, "", "", "", Privileges.NONE.selinux());
-        ServiceId web =
-                cluster.create(
-                        Specs.withTask(
-                                Specs.replicated("web", 1),
-                                task -> task.withContainer(Specs.container("web", confined))));
-        cluster.settle();
-        expectReason(web, "no suitable node (beltd too old for networks and privileges on 1 node)");
-        cluster.join(Specs.withNetworks(Specs.node("new")));
         cluster.settle();
         assertThat(cluster.running(web)).hasSize(1);
     }

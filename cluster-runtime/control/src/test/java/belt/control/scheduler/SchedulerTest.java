@@ -8,7 +8,6 @@ import belt.model.Availability;
 import belt.model.EndpointMode;
 import belt.model.EndpointSpec;
 import belt.model.EngineDescription;
-import belt.model.FileReference;
 import belt.model.GenericResource;
 import belt.model.LogDriver;
 import belt.model.Node;
@@ -136,26 +135,6 @@ class SchedulerTest {
         assertThat(cluster.running(web))
                 .singleElement()
                 .satisfies(task -> assertThat(task.nodeId()).isEqualTo(one.id()));
-    }
-
-    @Test
-    void givesTasksWithSecretsToNoNodeThatDoesNotKnowThem() {
-        join("old", "a");
-        lead();
-        ServiceId web =
-                cluster.create(
-                        Specs.withSecrets(
-                                Specs.replicated("web", 1),
-                                new FileReference("f", "f", "f", "0", "0", 0444)));
-        cluster.settle();
-        expectReason(web, "no suitable node (beltd too old for secrets and configs on 1 node)");
-
-        Node upgraded = cluster.join(Specs.withFiles(Specs.node("new")));
-        cluster.settle();
-
-        assertThat(cluster.running(web))
-                .singleElement()
-                .satisfies(task -> assertThat(task.nodeId()).isEqualTo(upgraded.id()));
     }
 
     @Test

@@ -54,7 +54,7 @@ class VolumePlacementTest {
     @BeforeEach
     void threeNodes() {
         for (int i = 1; i <= 3; i++) {
-            nodes.add(cluster.join(Specs.withVolumes(Specs.node("node" + i))).id());
+            nodes.add(cluster.join(Specs.node("node" + i)).id());
         }
         cluster.lead();
     }
@@ -343,7 +343,7 @@ class VolumePlacementTest {
                 List.of(new ClaimChange("data", 0, nodes.get(0), false, copy.identity(), false)));
         ServiceId db = services.create(spec("db", CLAIM));
         cluster.propose(new Action.RemoveNode(nodes.get(0)));
-        NodeId returned = cluster.join(Specs.withVolumes(Specs.node("node1"))).id();
+        NodeId returned = cluster.join(Specs.node("node1")).id();
         report(returned, new LocalVolume("data", false, null, false));
         assertThat(places(db)).isEmpty();
         report(returned, copy);

@@ -12,7 +12,6 @@ import belt.model.image.ClusterImage;
 import belt.model.image.CopiedFile;
 import java.io.InputStream;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -42,13 +41,6 @@ record DaemonImages(NodeImages images) implements ClusterImages {
     @Override
     public String build(InputStream request, Consumer<String> output) throws InterruptedException {
         return images.build(request, output);
-    }
-
-    @Override
-    public String buildArchive(
-            Map<String, String> options, InputStream context, Consumer<String> output)
-            throws InterruptedException {
-        return images.buildArchive(options, context, output);
     }
 
     @Override

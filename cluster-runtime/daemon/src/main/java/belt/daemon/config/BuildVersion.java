@@ -4,7 +4,7 @@ package belt.daemon.config;
 public final class BuildVersion {
     private BuildVersion() {}
 
-    /// `0.2.0+d35f5234`: the version from the jar's manifest, or `dev` when it runs from class files, and the commit if the
+    /// `1.2.0+d35f5234`: the version from the jar's manifest, or `dev` when it runs from class files, and the commit if the
     /// start script knows it.
     public static String text() {
         String version = BuildVersion.class.getPackage().getImplementationVersion();

@@ -17,7 +17,7 @@ import java.util.Optional;
 ///
 /// @param managers the managers to contact, host:port
 /// @param ticket the join ticket
-/// @param ownHostKey whether to replace the first-boot SSH host key; older managers cannot store the new one
+/// @param ownHostKey whether to replace the first-boot SSH host key
 public record JoinOrder(List<String> managers, Secret ticket, boolean ownHostKey) {
     public JoinOrder {
         managers = List.copyOf(managers);

@@ -72,7 +72,7 @@ public final class LeaderRole implements AutoCloseable {
             Instant managerStarted) {
         this.membership = membership;
         this.images = new ImageTracker(store, clock);
-        this.volumes = new VolumeSurveys(store);
+        this.volumes = new VolumeSurveys();
         var preparer = new WriterCheck(images, store, volumes::ask, Thread::startVirtualThread);
         this.loops = new ControlLoops(store, proposer, clock, preparer);
         this.dispatcher = new Dispatcher(store, proposer, managers, logs, dispatching, clock);

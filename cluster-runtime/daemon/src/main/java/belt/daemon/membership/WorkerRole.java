@@ -353,7 +353,6 @@ public final class WorkerRole implements AgentListener, AutoCloseable {
             sendConditions();
         }
         warnings.connected();
-        members.connected();
         trust.connected();
         runtime.backups().ifPresent(each -> each.connected(this::send));
         images().ifPresent(ImageExchange::report);

@@ -20,20 +20,13 @@ public final class MemberLookup {
 
     private final Predicate<Message> leader;
     private final Map<NodeId, Query> queries = new ConcurrentHashMap<>();
-    private volatile boolean olderLeader;
 
     /// @param leader sends a message; false if there is no session
     public MemberLookup(Predicate<Message> leader) {
         this.leader = leader;
     }
 
-    /// A leader counts as an older version, which answers no queries, until it sends a status.
-    public void connected() {
-        olderLeader = true;
-    }
-
     public void received(CertificateMessage.MemberStatus status) {
-        olderLeader = false;
         Query query = queries.get(status.node());
         if (query != null) {
             query.answer().complete(status.member());
@@ -42,9 +35,6 @@ public final class MemberLookup {
 
     /// Blocks. False if no leader answers.
     public boolean isMember(NodeId node) {
-        if (olderLeader) {
-            return true;
-        }
         queries.values().removeIf(query -> query.expiry().passed());
         var created = new Query(new CompletableFuture<>(), Deadline.in(LIFETIME));
         Query existing = queries.putIfAbsent(node, created);

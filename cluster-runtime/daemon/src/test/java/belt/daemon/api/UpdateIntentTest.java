@@ -2,6 +2,7 @@ package belt.daemon.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import belt.client.link.UserAgent;
 import belt.core.json.JsonObject;
 import belt.daemon.testkit.TestCluster;
 import belt.http.testkit.TlsCaller;
@@ -180,29 +181,26 @@ class UpdateIntentTest {
     }
 
     @Test
-    void otherSignsOfACompleteUpdateAlsoRemoveSettings() throws IOException {
+    void theMemberThatMarksACompleteUpdateAlsoRemovesSettings() throws IOException {
         createInStack("db", "");
-        for (Consumer<JsonObject> sign :
-                List.<Consumer<JsonObject>>of(
-                        spec -> spec.put(true, EchoMarkers.MEMBER),
-                        spec -> spec.put("1", "Labels", "belt.yaml.hash"))) {
-            update("/services/db", spec -> spec.put("data", "Labels", "belt.claims"));
-            update("/services/db", spec -> sign.accept(spec.remove("Labels")));
-            assertThat(labels("/services/db")).doesNotContainKey("belt.claims");
-        }
+        update("/services/db", spec -> spec.put("data", "Labels", "belt.claims"));
+        update("/services/db", spec -> spec.remove("Labels").put(true, EchoMarkers.MEMBER));
+        assertThat(labels("/services/db")).doesNotContainKey("belt.claims");
     }
 
     @Test
-    void anEarlyBeltKeepsDefaultClaimsAlthoughItReturnsTheMarker() throws IOException {
-        createInStack("db", ",'belt.claims':'a,b','belt.claims.default':'a'");
-
-        update(
-                "/services/db",
-                "belt",
-                spec -> spec.put(Map.of(EchoMarkers.LABEL, "true"), "Labels"));
-
-        assertThat(labels("/services/db"))
-                .isEqualTo(Map.of("belt.claims", "a", "belt.claims.default", "a"));
+    void refusesAnOutdatedBelt() throws IOException {
+        createInStack("db", "");
+        for (String agent : List.of("belt", "belt/0.3.0")) {
+            var refusal = admin.ask("DELETE", "/services/db", header(agent), "");
+            assertThat(refusal.status()).as(agent).isEqualTo(400);
+            assertThat(refusal.body()).contains("install belt 0.4.0 or later");
+        }
+        for (String agent : List.of("belt/2", "belt/0.4.0", "belt/0.10.0", UserAgent.TEXT)) {
+            assertThat(admin.ask("GET", "/services/db", header(agent), "").status())
+                    .as(agent)
+                    .isEqualTo(200);
+        }
     }
 
     @Test

@@ -65,9 +65,7 @@ final class DataSimulation {
     /// @return the number of completed moves
     int run() throws InterruptedException {
         for (int i = 1; i <= 3; i++) {
-            agents.add(
-                    new SimulatedAgent(
-                            cluster, cluster.join(Specs.withVolumes(Specs.node("node" + i))).id()));
+            agents.add(new SimulatedAgent(cluster, cluster.join(Specs.node("node" + i)).id()));
         }
         cluster.lead();
         SERVICES.forEach(name -> deploy(name, 1));

@@ -56,7 +56,9 @@ final class RecoverySimulation {
         for (int i = 1; i <= 3; i++) {
             agents.add(
                     new SimulatedAgent(
-                            cluster, cluster.join(Specs.withBackups(Specs.node("node" + i))).id()));
+                            cluster,
+                            cluster.join(Specs.withContainerFeatures(Specs.node("node" + i)))
+                                    .id()));
         }
         cluster.lead();
         var services = new ArrayList<ServiceId>();

@@ -103,7 +103,7 @@ public final class FakeMachine {
         return greetings;
     }
 
-    /// Of its beltd, with the commit if there is to be one: `0.2.0+d35f5234`.
+    /// Of its beltd, with the commit if there is to be one: `1.2.0+d35f5234`.
     public FakeMachine version(String other) {
         version = other;
         return this;

@@ -4,6 +4,7 @@ import belt.model.ContainerFeatures;
 import belt.model.EngineDescription;
 import belt.model.ManagerPeer;
 import belt.model.Membership;
+import belt.model.MinimumVersion;
 import belt.model.Node;
 import belt.model.NodeCondition;
 import belt.model.NodeDescription;
@@ -17,6 +18,7 @@ import belt.spec.json.Words;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Writes a `Node` and reads a `NodeSpec`.
@@ -27,13 +29,15 @@ public final class NodeJson {
     /// @param reachable whether the leader heard from it recently
     public record Standing(boolean leader, boolean reachable) {}
 
-    /// Members that most nodes have in common, and that a list for `belt` leaves out where they are those of the node before.
+    /// Members that most nodes have in common, and that a list for `belt` leaves out where they are those of the node before. It marks
+    /// omitted features with an empty list.
     public enum Part {
         SPEC(Node::spec),
         PLATFORM(node -> node.description().platform()),
         RESOURCES(node -> node.description().resources()),
         ENGINE(node -> node.description().engine()),
-        TLS(node -> node.description().tls());
+        TLS(node -> node.description().tls()),
+        FEATURES(node -> features(node.description()));
 
         @SuppressWarnings("ImmutableEnumChecker") // accessors
         private final Function<Node, Object> value;
@@ -66,6 +70,7 @@ public final class NodeJson {
                     "Description",
                     d -> {
                         description(d, node.description(), omitted);
+                        writeConditions(d, node.conditions(), node.description().hostname());
                         if (!omitted.test(Part.TLS)) {
                             tls(d, node.description());
                         }
@@ -112,27 +117,45 @@ public final class NodeJson {
             o.object("Engine", e -> engine(e, description.engine()));
         }
         // these are not part of Docker's API
-        o.flagIfTrue(
-                "BeltTicketSpecs", description.features().contains(NodeDescription.TICKET_SPECS));
         o.textIfAny("BeltSSHHostKey", description.sshHostKey());
         o.textIfAny("BeltSite", description.site());
         o.textIfAny("BeltPublicAddr", description.publicAddress());
-        o.flagIfTrue("BeltImages", description.features().contains(NodeDescription.IMAGES));
-        o.flagIfTrue("BeltVolumes", description.knowsVolumes());
-        o.flagIfTrue("BeltDNS", description.knowsDns());
-        o.flagIfTrue(
-                "BeltLacksRestic", description.features().contains(NodeDescription.LACKS_RESTIC));
+        o.number("BeltMTU", description.mtu());
+        List<String> features = features(description);
+        if (omitted.test(Part.FEATURES)) {
+            o.array("BeltFeatures", List.<String>of(), (_, _) -> {});
+        } else {
+            o.textsIfAny("BeltFeatures", features);
+        }
+        featureFlags(o, features);
+    }
+
+    private static List<String> features(NodeDescription description) {
+        return description.tunnelKey().isEmpty()
+                ? description.features()
+                : Stream.concat(description.features().stream(), Stream.of(HostFacts.WIREGUARD))
+                        .toList();
+    }
+
+    /// The form in which belt 0.4.0 reads the features.
+    private static void featureFlags(JsonWriter o, List<String> features) {
+        o.flagIfTrue("BeltTicketSpecs", features.contains(MinimumVersion.FEATURE));
+        o.flagIfTrue("BeltImages", features.contains(NodeDescription.IMAGES));
+        o.flagIfTrue("BeltVolumes", features.contains("volumes"));
+        o.flagIfTrue("BeltDNS", features.contains("dns"));
+        o.flagIfTrue("BeltRoutes", features.contains("https"));
         o.textsIfAny(
                 "BeltContainerFeatures",
-                description.features().stream().filter(ContainerFeatures::isFeature).toList());
-        o.textsIfAny("BeltPlacementFeatures", HostFacts.of(description).placementFeatures());
-        if (description.knowsSites()) {
-            o.number("BeltMTU", description.mtu());
-        }
-        if (description.knowsHttps()) {
-            o.flag("BeltRoutes", true);
-        }
-        writeConditions(o, description.conditions(), description.hostname());
+                features.stream().filter(ContainerFeatures::isFeature).toList());
+        o.textsIfAny(
+                "BeltPlacementFeatures",
+                Stream.of(
+                                "files",
+                                NodeDescription.NETWORKS,
+                                NodeDescription.ENCRYPTION,
+                                HostFacts.WIREGUARD)
+                        .filter(features::contains)
+                        .toList());
     }
 
     /// None for a node that the API shows as down, because its last report is stale.

@@ -1,11 +1,13 @@
 package belt.http.server;
 
+import belt.model.MinimumVersion;
 import belt.spec.ApiError;
 import java.io.IOException;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -62,6 +64,7 @@ public final class Router implements ApiHandler {
 
     @Override
     public void answer(Exchange exchange) throws IOException, InterruptedException {
+        requireSupportedClient(exchange);
         List<String> path = segments(exchange.path());
         for (Route route : routes) {
             if (route.shown().method().equals(exchange.method())) {
@@ -77,6 +80,19 @@ public final class Router implements ApiHandler {
             throw ApiError.notFound("page not found");
         }
         fallback.answer(exchange);
+    }
+
+    /// belt's oldest clients send no version. They would drop or misread the settings that they do not know.
+    private static void requireSupportedClient(Exchange exchange) {
+        String agent = Objects.toString(exchange.header("User-Agent"), "");
+        if (agent.equals("belt")
+                || (agent.startsWith("belt/")
+                        && MinimumVersion.isAbove(agent.substring("belt/".length())))) {
+            throw ApiError.badRequest(
+                    "this version of belt is too old for the cluster: install belt "
+                            + MinimumVersion.TEXT
+                            + " or later");
+        }
     }
 
     private static List<String> segments(String path) {

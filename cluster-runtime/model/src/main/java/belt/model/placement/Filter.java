@@ -1,5 +1,6 @@
 package belt.model.placement;
 
+import belt.model.MinimumVersion;
 import belt.model.NodeDescription;
 import belt.model.Platform;
 import java.util.function.BiPredicate;
@@ -10,6 +11,11 @@ import org.jspecify.annotations.Nullable;
 /// §3.2). A new filter is a new case here: the scheduler, its explanations and the forecasts use all of them.
 @SuppressWarnings("ImmutableEnumChecker") // the rules have no state
 public enum Filter {
+    /// Not in Swarm.
+    VERSION(
+            "beltd older than " + MinimumVersion.TEXT + " on %s",
+            (_, node) -> !node.host().outdated()),
+
     READY("%s not available for new tasks", (_, node) -> node.available()),
     RESOURCES(
             "insufficient resources on %s", (demand, capacity, _) -> capacity.hasResources(demand)),
@@ -22,27 +28,16 @@ public enum Filter {
     ENGINE(
             "no container engine on %s",
             (task, node) -> !task.engine() || node.host().engine() == HostFacts.Engine.RUNNING),
-    /// Not in Swarm: a node of an older build would run the task without them.
-    FILES(
-            "beltd too old for secrets and configs on %s",
-            (task, node) -> !task.files() || node.host().supports(NodeDescription.FILES)),
-    /// Not in Swarm: a node of an older build would run the task without them.
+    /// Not in Swarm: beltd can run without the cluster's networks.
     NETWORKS(
-            "beltd too old for networks and privileges on %s",
+            "no cluster networking on %s",
             (task, node) -> !task.networks() || node.host().supports(NodeDescription.NETWORKS)),
     /// Not in Swarm: an older node would run the task without these settings.
     SETTINGS("beltd too old for the container's settings on %s", Requirements::matchesFeatures),
-    /// Not in Swarm: a node of an older build would send the traffic in the clear.
-    ENCRYPTION(
-            "beltd too old for encrypted networks on %s",
-            (task, node) -> !task.encrypted() || node.host().supports(NodeDescription.ENCRYPTION)),
     /// Not in Swarm, where the engine encrypts.
     WIREGUARD(
             "packages wireguard-tools and wireguard-go missing on %s",
-            (task, node) ->
-                    !task.encrypted()
-                            || !node.host().supports(NodeDescription.ENCRYPTION)
-                            || node.host().wireGuard()),
+            (task, node) -> !task.encrypted() || node.host().wireGuard()),
     CONSTRAINTS("scheduling constraints not satisfied on %s", Requirements::matchesConstraints),
     PLATFORM("unsupported platform on %s", Requirements::matchesPlatform),
     HOST_PORTS(

@@ -3,12 +3,12 @@ package belt.model.placement;
 import belt.model.EngineDescription;
 import belt.model.EngineDescription.Plugin;
 import belt.model.GenericResource;
+import belt.model.MinimumVersion;
 import belt.model.NodeCondition;
 import belt.model.NodeDescription;
 import belt.model.Platform;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// What a machine offers to tasks. A component is null if it is unknown, and then satisfies every requirement.
@@ -30,7 +30,7 @@ public record HostFacts(
         boolean wireGuard,
         List<NodeCondition> conditions) {
     /// The API reports this feature in place of a node's WireGuard key.
-    private static final String WIREGUARD = "wireguard";
+    public static final String WIREGUARD = "wireguard";
 
     public enum Engine {
         RUNNING,
@@ -101,18 +101,6 @@ public record HostFacts(
                 conditions);
     }
 
-    /// The features that a client needs to apply the rules, apart from those of containers.
-    public List<String> placementFeatures() {
-        return Stream.concat(
-                        Stream.of(
-                                        NodeDescription.FILES,
-                                        NodeDescription.NETWORKS,
-                                        NodeDescription.ENCRYPTION)
-                                .filter(this::supports),
-                        Stream.of(WIREGUARD).filter(_ -> wireGuard))
-                .toList();
-    }
-
     /// How much its conditions stand against a task: 0 if not at all, 1 if it may start nevertheless, 2 if it hardly can. Processes do not
     /// need the engine.
     public int impairment(Requirements task) {
@@ -127,6 +115,10 @@ public record HostFacts(
             worst = Math.max(worst, degree);
         }
         return worst;
+    }
+
+    public boolean outdated() {
+        return platform != null && features != null && MinimumVersion.excludes(platform, features);
     }
 
     boolean supports(String feature) {

@@ -6,7 +6,6 @@ import belt.model.EngineDescription.Plugin;
 import belt.model.LogDriver;
 import belt.model.Mount;
 import belt.model.Platform;
-import belt.model.Privileges;
 import belt.model.ServiceSpec;
 import belt.model.TaskSpec;
 import belt.model.image.ClusterImage;
@@ -19,8 +18,7 @@ import java.util.List;
 /// @param platforms any of these; empty for any platform
 /// @param engine whether a container engine is needed
 /// @param plugins all are needed
-/// @param files whether it has secrets or configs
-/// @param networks whether it is on networks of the cluster, or has privileges: both need the same version of beltd
+/// @param networks whether it is on networks of the cluster
 /// @param encrypted whether one of these networks is encrypted
 /// @param features see {@link ContainerFeatures}
 public record Requirements(
@@ -28,7 +26,6 @@ public record Requirements(
         List<Platform> platforms,
         boolean engine,
         List<Plugin> plugins,
-        boolean files,
         boolean networks,
         boolean encrypted,
         List<String> features) {
@@ -40,15 +37,13 @@ public record Requirements(
                 task.placement().platforms(),
                 !spec.exec(),
                 spec.exec() ? List.of() : pluginsOf(task),
-                task.container().files().findAny().isPresent(),
-                spec.usesClusterNetwork() || !task.container().privileges().equals(Privileges.NONE),
+                spec.usesClusterNetwork(),
                 false,
                 ContainerFeatures.CURRENT.requiredBy(task.container()));
     }
 
     public Requirements withEncrypted(boolean other) {
-        return new Requirements(
-                constraints, platforms, engine, plugins, files, networks, other, features);
+        return new Requirements(constraints, platforms, engine, plugins, networks, other, features);
     }
 
     private static List<Plugin> pluginsOf(TaskSpec task) {

@@ -105,7 +105,7 @@ final class Ipv6Entry {
             var text = new StringBuilder();
             for (Map.Entry<Integer, Endpoint> each : wanted.entrySet()) {
                 String place = TaskNamespaces.place(host, each.getValue().key().id());
-                // The proxy of an older leader listens on IPv4 only.
+                // A proxy may listen on IPv4 only.
                 if (host.namespace(place).exists()
                         && !show(place, "ss -Hltn6 sport = :" + each.getKey()).isBlank()) {
                     text.append(

@@ -8,15 +8,12 @@ import java.util.Map;
 /// Distinguishes a setting that a client has removed from one that it never saw. Responses have a marker next to belt's settings. A client
 /// that edits what it has read sends the marker back, and one that builds a new object does not. Markers are never stored.
 public final class EchoMarkers {
-    /// Accompanies `belt.*` labels. When belt 0.3.0 deploys, it returns labels that start with `belt.yaml.` and does not compare them.
+    /// Accompanies `belt.*` labels.
     public static final String LABEL = "belt.yaml.complete";
 
     /// Accompanies the members of `ContainerSpec` that Docker's API lacks. A client that drops unknown members drops this one too. At the
     /// top level of a request, it stands for both markers.
     public static final String MEMBER = "BeltComplete";
-
-    /// Only `belt up` writes this label. Before 0.3.0, it edits the labels that it has read but drops {@link #LABEL}.
-    private static final String APPLIED_HASH = "belt.yaml.hash";
 
     private EchoMarkers() {}
 
@@ -51,9 +48,7 @@ public final class EchoMarkers {
     /// Whether the labels that a request omits are to be removed.
     public static boolean hasCompleteLabels(JsonObject body) {
         Map<String, String> labels = body.textMap("Labels");
-        return body.flag(MEMBER)
-                || "true".equals(labels.get(LABEL))
-                || labels.containsKey(APPLIED_HASH);
+        return body.flag(MEMBER) || "true".equals(labels.get(LABEL));
     }
 
     /// The labels to store after an update: those that were sent and, unless they are complete, the other stored `belt.*` labels.

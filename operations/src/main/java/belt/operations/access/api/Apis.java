@@ -209,6 +209,7 @@ public final class Apis implements Connections.Kept {
     /// A manager to ask about the cluster. If it is demoted, its client asks another one.
     ///
     /// @throws BeltException.Unreachable if no node answers, or none that answers is a manager
+    /// @throws BeltException.Refused if the manager is one of the {@link OutdatedNodes}
     public Reached manager() throws InterruptedException {
         return failover.manager();
     }

@@ -2,6 +2,7 @@ package belt.operations.access.api;
 
 import belt.client.ClusterClient;
 import belt.core.BeltException;
+import belt.model.MinimumVersion;
 import belt.operations.access.api.Apis.Reached;
 import belt.operations.workspace.invocation.Reporter;
 import belt.operations.workspace.state.ClusterState;
@@ -46,6 +47,16 @@ final class ManagerChoice {
     }
 
     Reached searchManager() throws InterruptedException {
+        Reached manager = searchAnyManager();
+        // The version only saves a request: the features decide.
+        String version = manager.standing().version();
+        if (version.isEmpty() || MinimumVersion.isAbove(version)) {
+            OutdatedNodes.requireNone(MachineNodes.of(cluster, manager.client().nodes().list()));
+        }
+        return manager;
+    }
+
+    private Reached searchAnyManager() throws InterruptedException {
         Optional<Machine> own = candidates.findOwnNode();
         if (own.isPresent()) {
             ClusterClient client = clients.client(own.get(), false);

@@ -12,7 +12,7 @@ import java.util.Optional;
 /// The route of a pipeline to a worker's API.
 ///
 /// @param host the address that the worker's certificate must contain
-/// @param fallback tried if the manager is too old or does not reach the worker
+/// @param fallback tried if the manager does not reach the worker
 record ManagerRelay(Apis apis, NodeSummary node, String host, Optional<Route> fallback)
         implements Route {
     @Override
@@ -44,12 +44,9 @@ record ManagerRelay(Apis apis, NodeSummary node, String host, Optional<Route> fa
                                 + " through a manager: "
                                 + refusal.getMessage(),
                         refusal);
-        return refusal instanceof BeltException.NotFound
-                ? problem.withDetail("the manager may be too old to relay connections")
-                        .withRemedy("belt version --nodes")
-                : problem.withDetail(
-                                "an admin must open the worker's API port to the managers; a worker that joined by itself first needs belt repair "
-                                        + node.hostname())
-                        .withRemedy("belt firewall apply");
+        return problem.withDetail(
+                        "an admin must open the worker's API port to the managers; a worker that joined by itself first needs belt repair "
+                                + node.hostname())
+                .withRemedy("belt firewall apply");
     }
 }

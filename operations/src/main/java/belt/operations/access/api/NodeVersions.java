@@ -10,7 +10,7 @@ import java.util.List;
 /// What runs on a node.
 ///
 /// @param node its name
-/// @param beltd the daemon's version; empty if that is too old to report it, or does not answer
+/// @param beltd the daemon's version; empty if it does not answer
 /// @param engine the Docker Engine's; empty if there is none
 /// @param kernel the kernel's release
 /// @param problem why the node did not answer; empty if it did

@@ -11,6 +11,9 @@ public enum SwarmProblem implements ProblemCode {
     NO_MANAGER(
             "swarm.no-manager",
             "Start the managers with belt start NODE; run belt init NODE only if the cluster never had a manager"),
+    OUTDATED(
+            "swarm.outdated-node",
+            "Upgrade through an intermediate release, or run belt repair NODE"),
     OTHER_CLUSTER(
             "swarm.other-cluster",
             "Remove the node from its current cluster first: belt swarm leave NODE"),

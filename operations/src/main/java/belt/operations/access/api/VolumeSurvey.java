@@ -22,7 +22,7 @@ import java.util.stream.Gatherers;
 
 /// The volumes and containers that nodes have now, for decisions in which silence must not count as an empty disk.
 ///
-/// @param answers by node id; nodes that are too old for surveys are missing
+/// @param answers by node id
 /// @param down the nodes that did not answer because they are down
 public record VolumeSurvey(Map<String, NodeVolumes> answers, List<NodeSummary> down) {
     private static final int BATCH_SIZE = 100;
@@ -71,9 +71,7 @@ public record VolumeSurvey(Map<String, NodeVolumes> answers, List<NodeSummary> d
         while (true) {
             pending.stream().filter(node -> node.state() == NodeState.DOWN).forEach(down::add);
             List<NodeSummary> asked =
-                    pending.stream()
-                            .filter(node -> node.state() != NodeState.DOWN && node.knowsVolumes())
-                            .toList();
+                    pending.stream().filter(node -> node.state() != NodeState.DOWN).toList();
             asked.stream()
                     .map(NodeSummary::id)
                     .gather(Gatherers.windowFixed(BATCH_SIZE))

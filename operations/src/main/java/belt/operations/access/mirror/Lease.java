@@ -128,8 +128,6 @@ public final class Lease {
                 }
             }
             return other;
-        } catch (BeltException.NotFound _) {
-            without("a manager is too old to support leases");
         } catch (BeltException e) {
             if (e instanceof BeltException.Bug
                     || e instanceof BeltException.MissingCredentials && share != Share.OWNER) {

@@ -38,15 +38,7 @@ public final class MirroredFolder {
     /// @throws BeltException.NotFound if there is none
     public static MirroredFolder fetch(ClusterClient manager) {
 
-        MirrorParts parts;
-        try {
-            parts = manager.mirror().read(Share.OWNER.classes(), 0);
-        } catch (BeltException.NotFound e) {
-            throw new BeltException.NotFound(
-                    StateProblem.NO_MIRROR,
-                    "the leader of " + manager.place() + " is too old to keep a state mirror",
-                    e);
-        }
+        MirrorParts parts = manager.mirror().read(Share.OWNER.classes(), 0);
         Head head =
                 Head.find(parts)
                         .orElseThrow(() ->

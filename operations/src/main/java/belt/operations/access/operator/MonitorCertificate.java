@@ -1,6 +1,5 @@
 package belt.operations.access.operator;
 
-import belt.client.NodeSummary;
 import belt.client.OperatorClient;
 import belt.client.OperatorSummary;
 import belt.model.OperatorCertificate;
@@ -20,9 +19,6 @@ public final class MonitorCertificate {
     /// The CA limits this to its own lifetime.
     private static final Duration VALIDITY = Duration.ofDays(20 * 365);
 
-    /// For the role `read`, which older nodes require.
-    private static final Duration READER_VALIDITY = Duration.ofDays(2 * 365);
-
     private final OperatorRegistry registry;
     private final OperatorClient operators;
 
@@ -31,23 +27,16 @@ public final class MonitorCertificate {
         this.operators = registry.manager().operators();
     }
 
-    /// Issues a certificate unless the folder has a usable one with the least role that all nodes support.
+    /// Issues a certificate unless the folder has a usable one .
     public void ensure() {
-        OperatorRole role =
-                registry.manager().nodes().list().stream().allMatch(NodeSummary::knowsMetricsRole)
-                        ? OperatorRole.METRICS
-                        : OperatorRole.READ;
         List<OperatorSummary> listed = operators.list();
-        if (registry.read(CERTIFICATE)
-                .filter(stored -> isUsable(stored, role, listed))
-                .isPresent()) {
+        if (registry.read(CERTIFICATE).filter(stored -> isUsable(stored, listed)).isPresent()) {
             return;
         }
         findUnlisted(listed).ifPresent(operators::add);
         var issued =
                 registry.issue(
-                        new Operator(OperatorCertificate.MONITOR, role),
-                        role == OperatorRole.METRICS ? VALIDITY : READER_VALIDITY);
+                        new Operator(OperatorCertificate.MONITOR, OperatorRole.METRICS), VALIDITY);
         // A crash must not leave the old certificate beside the new key.
         registry.cluster().delete(CERTIFICATE);
         issued.files()
@@ -55,8 +44,7 @@ public final class MonitorCertificate {
                         registry.cluster().writePrivate("monitor/" + file, content));
     }
 
-    private boolean isUsable(
-            X509Certificate stored, OperatorRole role, List<OperatorSummary> listed) {
+    private boolean isUsable(X509Certificate stored, List<OperatorSummary> listed) {
         try {
             stored.verify(registry.keys().operatorCa().root().getPublicKey());
         } catch (GeneralSecurityException _) {
@@ -67,7 +55,7 @@ public final class MonitorCertificate {
                         .anyMatch(each ->
                                 each.serial().equals(OperatorRegistry.serial(stored))
                                         && each.revoked() == null
-                                        && each.role().equals(role.toString()));
+                                        && each.role().equals(OperatorRole.METRICS.toString()));
     }
 
     /// The folder's certificate, if the cluster has no record of it.

@@ -46,8 +46,7 @@ record DownNodes(ClusterClient manager, List<NodeSummary> nodes, VolumeSurvey su
                 if (data.isPresent()) {
                     throw refusal(project.name(), node, "has data in " + data.get());
                 }
-            } else if (node.knowsVolumes() && !reports.isEmpty()) {
-                // A cluster with older nodes may store no reports at all.
+            } else if (!reports.isEmpty()) {
                 throw refusal(project.name(), node, "has never reported its data");
             }
         }

@@ -267,8 +267,7 @@ public record ExistingProject(String name, NodeSummary node, List<ComposeContain
                     report -> project.findData(manager, report).isEmpty(),
                     out);
         } catch (BeltException.MissingCredentials _) {
-            // Roles that only preview a deployment cannot survey, nor can the deploy role under a
-            // 0.3.0 manager.
+            // Roles that only preview a deployment cannot survey.
             return new VolumeSurvey(
                     Map.of(), nodes.stream().filter(node -> !node.ready()).toList());
         }

@@ -127,23 +127,15 @@ public final class BindConflicts {
                                 .filter(each -> volumes.containsKey(each.name()))
                                 .allMatch(each -> each.conflicts().isEmpty());
         var reports = new HashMap<String, NodeVolumes>();
-        try {
-            for (var group : byAwaited.entrySet()) {
-                reports.putAll(
-                        VolumeSurvey.of(
-                                        manager,
-                                        group.getValue(),
-                                        "check whether the files of the bind mounts were updated",
-                                        report -> !group.getKey() && hasNoConflict.test(report),
-                                        out)
-                                .answers());
-            }
-        } catch (BeltException.MissingCredentials e) {
-            // Older managers answer only admins. The deployment itself has succeeded.
-            out.warnOnce(
-                    "cannot check whether all files of the bind mounts were updated: "
-                            + e.getMessage());
-            return List.of();
+        for (var group : byAwaited.entrySet()) {
+            reports.putAll(
+                    VolumeSurvey.of(
+                                    manager,
+                                    group.getValue(),
+                                    "check whether the files of the bind mounts were updated",
+                                    report -> !group.getKey() && hasNoConflict.test(report),
+                                    out)
+                            .answers());
         }
         if (!reports.keySet().containsAll(nodes)) {
             out.warnOnce(

@@ -15,9 +15,6 @@ public enum BindProblem implements ProblemCode {
     OPEN_DATABASE(
             "bind.open-database",
             "Mount the directory of the database, or stop its application and checkpoint it"),
-    OLD_MANAGER(
-            "bind.old-manager",
-            "Run belt upgrade, or set x-belt: {bind: host} on a mount whose path exists on the nodes"),
     EXCLUDED(
             "bind.excluded",
             "Remove the path from exclude, or move it out of the mounted directory"),

@@ -76,7 +76,7 @@ public final class ProjectReader {
         return read(targets, /* strict= */ false);
     }
 
-    /// Also rejects a required dependency on an undefined service. Version 0.3.0 deployed such projects, so the commands that manage existing
+    /// Also rejects a required dependency on an undefined service. Such projects may be running, so the commands that manage existing
     /// services must not use this method.
     public Compose readStrictly(List<String> targets) {
         return read(targets, /* strict= */ true);

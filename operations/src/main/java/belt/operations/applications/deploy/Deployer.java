@@ -104,17 +104,13 @@ public final class Deployer {
             live = manager.services()::list;
             checkRole(manager, all);
             if (all.services().findAny().isPresent()) {
-                manager.services()
-                        .findTaskBudget()
-                        .ifPresent(
-                                budget -> all.reserveTasks(budget.withAddedNodes(nodes.joining())));
+                all.reserveTasks(manager.services().taskBudget().withAddedNodes(nodes.joining()));
             }
             all.checkWriters(manager, out, defined);
             for (StackPlan plan : plans) {
                 new VolumeEdits(apis).check(plan);
             }
             if (!nodes.change()) {
-                all.requireCapableManagers(manager);
                 ResticCheck.require(manager, defined);
                 PortsInUse.check(manager, all);
                 builds.check(all.builds());

@@ -56,9 +56,7 @@ public final class PortsInUse {
             return;
         }
         List<NodeSummary> nodes =
-                manager.nodes().list().stream()
-                        .filter(node -> node.ready() && node.knowsVolumes())
-                        .toList();
+                manager.nodes().list().stream().filter(NodeSummary::ready).toList();
         Map<String, NodeVolumes> answers;
         try {
             answers =

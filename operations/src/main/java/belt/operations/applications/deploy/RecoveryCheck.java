@@ -45,7 +45,7 @@ public record RecoveryCheck(Apis apis, InstantSource clock, Reporter out) {
     }
 
     private boolean hasHeartbeat() throws InterruptedException {
-        return StoredGroups.of(apis.recentManager()).visibleStatus().runs(clock.instant());
+        return StoredGroups.of(apis.recentManager()).status().runs(clock.instant());
     }
 
     private void warn(Set<String> volumes) {

@@ -68,12 +68,6 @@ record BuildRunner(Reporter out, Cancellation cancellation) {
     private String send(
             BuilderChoice.Builder builder, BuildUpload upload, Consumer<String> output) {
         ImageClient images = builder.client().images();
-        if (builder.info().isEmpty()) {
-            return images.buildArchive(
-                    upload.archiveParameters(),
-                    body -> upload.writeArchive(cancellation.watch(body)),
-                    output);
-        }
         return images.build(
                 upload.digests(),
                 missing -> {

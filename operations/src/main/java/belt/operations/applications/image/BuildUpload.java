@@ -4,7 +4,6 @@ import belt.core.BeltException;
 import belt.core.ByteSize;
 import belt.core.Secret;
 import belt.core.Sha256;
-import belt.core.tar.TarOutput;
 import belt.model.image.BuildOptions;
 import belt.model.image.BuildRequest;
 import belt.model.image.BuildStream;
@@ -28,7 +27,6 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -182,40 +180,6 @@ final class BuildUpload {
             BuildStream.endContext(out);
         }
         out.flush();
-    }
-
-    /// The parameters of a classic build on an older beltd.
-    Map<String, String> archiveParameters() {
-        var parameters = new TreeMap<>(request.options().parameters(request.classicDockerfile()));
-        parameters.put(ClusterImage.BASES, String.join(",", request.images().values()));
-        return parameters;
-    }
-
-    /// Writes the context of a classic build for an older beltd.
-    void writeArchive(OutputStream out) throws IOException {
-        var tar = new TarOutput(out);
-        for (Map.Entry<String, String> file : added.entrySet()) {
-            tar.file(file.getKey(), file.getValue().getBytes(StandardCharsets.UTF_8));
-        }
-        BuildFolder folder = folders.getFirst();
-        for (ContextEntry entry : entries(folder)) {
-            switch (entry.kind()) {
-                case DIRECTORY -> tar.folder(entry.path(), entry.mode(), entry.modified());
-                case LINK -> tar.link(entry.path(), entry.content(), entry.modified());
-                case FILE ->
-                        send(
-                                folder,
-                                entry,
-                                content ->
-                                        tar.file(
-                                                entry.path(),
-                                                entry.mode(),
-                                                entry.modified(),
-                                                entry.sizeBytes(),
-                                                content));
-            }
-        }
-        tar.finish();
     }
 
     private interface Sender {

@@ -15,12 +15,9 @@ import java.util.Optional;
 final class BuilderChoice {
     private static final int LISTED_NODES = 10;
 
-    /// @param info empty if its beltd has only the older route for builds
-    record Builder(NodeSummary node, ClusterClient client, Optional<BuilderInfo> info) {
+    record Builder(NodeSummary node, ClusterClient client, BuilderInfo info) {
         Optional<String> findObstacle() {
-            return info.isEmpty()
-                    ? Optional.of("its beltd is too old; run belt upgrade")
-                    : info.get().findObstacle();
+            return info.findObstacle();
         }
     }
 
@@ -91,8 +88,7 @@ final class BuilderChoice {
                         if (client.isEmpty()) {
                             rejected.put(node.hostname(), "not listed by belt ls");
                         }
-                        return client.map(
-                                each -> new Builder(node, each, each.images().findBuilder()));
+                        return client.map(each -> new Builder(node, each, each.images().builder()));
                     } catch (BeltException.Unreachable e) {
                         rejected.put(node.hostname(), String.valueOf(e.getMessage()));
                         return Optional.empty();

@@ -1,13 +1,11 @@
 package belt.operations.applications.image;
 
 import belt.client.NodeSummary;
-import belt.core.BeltException;
 import belt.core.NaturalOrder;
 import belt.model.Availability;
 import belt.model.image.BuilderInfo;
 import belt.model.image.ClusterImage;
 import belt.operations.applications.relocation.PlannedNode;
-import belt.operations.workspace.invocation.Risks;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -21,28 +19,6 @@ import java.util.stream.Collectors;
 public record Builders(List<NodeSummary> nodes) {
     static String architecture(NodeSummary node) {
         return ClusterImage.architecture(node.description().platform().architecture());
-    }
-
-    /// The nodes that could get a container or lead, and know nothing of the cluster's own images.
-    public List<String> outdated() {
-        return nodes.stream()
-                .filter(node ->
-                        node.ready() && !node.keepsImages() && !node.engineVersion().isEmpty())
-                .filter(node -> node.manager() || node.availability() == Availability.ACTIVE)
-                .map(NodeSummary::hostname)
-                .toList();
-    }
-
-    /// @throws BeltException.Refused if there are such nodes
-    public void requireCurrent() {
-        if (!outdated().isEmpty()) {
-            throw new BeltException.Refused(
-                            ImageProblem.OLD_NODE,
-                            "beltd on "
-                                    + Risks.named(outdated())
-                                    + " is too old for images without a registry")
-                    .withRemedy("belt upgrade");
-        }
     }
 
     boolean isMixed() {
@@ -99,6 +75,7 @@ public record Builders(List<NodeSummary> nodes) {
                 .filter(node ->
                         node.ready()
                                 && node.keepsImages()
+                                && !node.description().outdated()
                                 && architecture(node).equals(architecture))
                 .sorted(
                         Comparator.comparing((NodeSummary node) ->

@@ -25,17 +25,10 @@ public final class BuiltImages {
 
     public BuiltImages(ClusterClient manager) {
         this.builders = new Builders(manager.nodes().list());
-        boolean leaderTooOld =
-                builders.nodes().stream()
-                        .anyMatch(node ->
-                                node.leader()
-                                        && !node.keepsImages()
-                                        && !node.engineVersion().isEmpty());
-        boolean hasChoice = builders.isMixed() && !leaderTooOld;
+        boolean hasChoice = builders.isMixed();
         this.services = hasChoice ? manager.services().list() : List.of();
         this.claims = hasChoice ? manager.volumes().claims() : List.of();
-        for (ClusterImageSummary image :
-                leaderTooOld ? List.<ClusterImageSummary>of() : manager.images().list()) {
+        for (ClusterImageSummary image : manager.images().list()) {
             image.names().stream()
                     .flatMap(name -> ClusterImage.find(name).stream())
                     .forEach(name ->

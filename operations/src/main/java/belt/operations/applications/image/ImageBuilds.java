@@ -60,7 +60,6 @@ public final class ImageBuilds {
     }
 
     private void check(List<ServiceBuild> builds, BuiltImages images, BuilderChoice choice) {
-        images.builders().requireCurrent();
         var reasons = new LinkedHashSet<String>();
         for (ServiceBuild build : builds) {
             String architecture = images.architectures(build).getFirst();

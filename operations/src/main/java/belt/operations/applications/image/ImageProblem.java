@@ -12,7 +12,6 @@ public enum ImageProblem implements ProblemCode {
             "image.no-builder",
             "Add a node of this architecture, or upload the image with belt image push"),
     NEEDS_BUILDKIT("image.needs-buildkit", "Add a node with Docker Engine 23 or newer and buildx"),
-    OLD_NODE("image.old-node", "Upgrade the nodes with belt upgrade"),
     NOT_STORED("image.not-stored", "Fix the reported problem, then run the command again"),
     NOT_PULLED(
             "image.not-pulled",

@@ -1,7 +1,6 @@
 package belt.operations.applications.monitor;
 
 import belt.client.ClusterClient;
-import belt.client.NodeSummary;
 import belt.client.SharedFile;
 import belt.core.Bytes;
 import belt.core.RandomId;
@@ -30,20 +29,12 @@ public record PushAddress(ClusterClient manager) {
 
     /// Whether it is this one, whatever its password is.
     public boolean isLike(String url) {
-        boolean exposed =
-                hasPassword(label()) && !label().contains("#" + SECRET) && leadersReadSecrets();
+        boolean exposed = hasPassword(label()) && !label().contains("#" + SECRET);
         return !exposed && shown().equals(SecretWords.redacted(url));
     }
 
     public static boolean hasPassword(String url) {
         return !SecretWords.redacted(url).equals(url);
-    }
-
-    /// Managers of the release before sites take the label as it is.
-    private boolean leadersReadSecrets() {
-        return manager.nodes().list().stream()
-                .filter(NodeSummary::manager)
-                .allMatch(NodeSummary::knowsSites);
     }
 
     /// @param url empty for none
@@ -53,7 +44,7 @@ public record PushAddress(ClusterClient manager) {
                         .filter(each -> each.labels().containsKey(LABEL))
                         .toList();
         String label = url;
-        if (hasPassword(url) && leadersReadSecrets()) {
+        if (hasPassword(url)) {
             String name = SECRET + RandomId.next();
             changes.files()
                     .create(

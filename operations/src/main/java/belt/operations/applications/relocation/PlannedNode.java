@@ -24,9 +24,6 @@ public record PlannedNode(Candidate candidate, @Nullable NodeSummary present) {
 
     /// @param spec the one that it gets
     static PlannedNode of(NodeSummary node, NodeSpec spec) {
-        HostFacts host = HostFacts.of(node.description());
-        // Older leaders omit the features for placement, of which this one is the oldest.
-        boolean reported = node.description().knowsFiles();
         return new PlannedNode(
                 new Candidate(
                         node.id(),
@@ -35,7 +32,7 @@ public record PlannedNode(Candidate candidate, @Nullable NodeSummary present) {
                         spec.role(),
                         spec.labels(),
                         true,
-                        reported ? host : host.withUnknownFeatures()),
+                        HostFacts.of(node.description())),
                 node);
     }
 

@@ -26,13 +26,11 @@ final class Workload {
     private final ClusterClient client;
     private final TaskPlaces tasks;
     private final Map<String, PlannedService> services = new LinkedHashMap<>();
-    private final UnreportedFeatures unreported;
     private @Nullable Set<String> encryptedNetworks;
 
     Workload(ClusterClient client) {
         this.client = client;
         tasks = new TaskPlaces(client);
-        unreported = new UnreportedFeatures(client);
         client.services().list().forEach(each -> put(PlannedService.of(each, each.spec())));
     }
 
@@ -100,8 +98,7 @@ final class Workload {
                                 !candidate.host().wireGuard() && isEncrypted(service.spec()));
         return Stream.of(Filter.values())
                 .filter(filter -> !filter.passes(requirements, candidate))
-                .findFirst()
-                .or(() -> unreported.findFailed(service, node));
+                .findFirst();
     }
 
     private boolean isEncrypted(ServiceSpec spec) {

@@ -431,11 +431,11 @@ public final class Convergence {
         private boolean machinesMayCome(ClusterClient client) {
             Instant now = clock.instant();
             StoredGroups groups = StoredGroups.of(client);
-            GroupStatus status = groups.visibleStatus();
+            GroupStatus status = groups.status();
             if (controllerSeen == null || !status.doing().isEmpty()) {
                 controllerSeen = now;
             }
-            return autoscalerMayReact(groups.visiblePolicy(), status, controllerSeen, now);
+            return autoscalerMayReact(groups.policy(), status, controllerSeen, now);
         }
     }
 

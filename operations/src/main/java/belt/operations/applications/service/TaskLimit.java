@@ -11,11 +11,10 @@ import java.util.List;
 public final class TaskLimit {
     private TaskLimit() {}
 
-    /// Checks services that will be created or updated. Does nothing if the leader does not report its limit.
+    /// Checks services that will be created or updated.
     public static void check(ClusterClient manager, List<ServiceSpec> specs) {
-        manager.services()
-                .findTaskBudget()
-                .ifPresent(budget -> specs.forEach(spec -> reserve(budget, spec)));
+        TaskBudget budget = manager.services().taskBudget();
+        specs.forEach(spec -> reserve(budget, spec));
     }
 
     /// @throws BeltException.InvalidInput the same error as a request would cause

@@ -199,13 +199,7 @@ public record ClaimPlan(
             }
             if (!exclusive.isEmpty() && startsFirst(service)) {
                 String volume = exclusive.getFirst().volume();
-                if (state.enforcesClaims()) {
-                    steps.add(new ClaimStep.StopFirst(service.service(), volume));
-                } else {
-                    notices.add(
-                            "a start-first update of %s runs two tasks on volume %s, and a manager is too old to prevent it: belt upgrade"
-                                    .formatted(service.service(), volume));
-                }
+                steps.add(new ClaimStep.StopFirst(service.service(), volume));
             }
         }
         return new ClaimPlan(specs, steps, notices);

@@ -73,12 +73,11 @@ public record ClaimRequest(
                         || stack.services().values().stream()
                                 .map(ServiceVolumes::new)
                                 .anyMatch(ServiceVolumes::expectsSharing);
-        boolean marked = byDefault && state.supportsClaims();
         return new ClaimRequest(
                 stack.services().values().stream()
                         .map(spec ->
                                 new ServiceVolumes(
-                                        marked ? spec.withLabel(MARK, BY_DEFAULT) : spec))
+                                        byDefault ? spec.withLabel(MARK, BY_DEFAULT) : spec))
                         .toList(),
                 byDefault ? stack.services().keySet() : Set.of(),
                 removed,

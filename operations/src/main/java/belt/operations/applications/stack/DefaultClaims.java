@@ -114,8 +114,7 @@ final class DefaultClaims {
                 enabled
                         ? findObstacle(name, users, claimed)
                         : Optional.of("its services were first deployed without default claims");
-        boolean staysClaimed =
-                state.enforcesClaims() && state.isClaimed(name) && !request.releases(name, state);
+        boolean staysClaimed = state.isClaimed(name) && !request.releases(name, state);
         boolean pinned = users.size() == 1 && isPinned(users.getFirst());
         if (obstacle.isPresent() && !staysClaimed && !pinned) {
             // An unknown volume may be on a network file system.
@@ -129,9 +128,6 @@ final class DefaultClaims {
 
     private Optional<String> findObstacle(
             String name, List<ServiceVolumes> users, Set<String> claimed) {
-        if (!state.supportsClaims()) {
-            return Optional.of("a manager is too old for claims (belt upgrade)");
-        }
         boolean project = SharedVolumes.applyTo(name, users);
         Optional<ServiceVolumes> other =
                 Stream.concat(

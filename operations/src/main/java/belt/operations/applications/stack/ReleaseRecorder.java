@@ -32,7 +32,7 @@ final class ReleaseRecorder {
         return deployment == null ? manager : manager.within(deployment);
     }
 
-    /// Saves the current release. Does nothing if the plan changes no service, or if a manager is too old.
+    /// Saves the current release. Does nothing if the plan changes no service.
     ///
     /// @param complete adds what earlier steps have found to a planned spec
     /// @param mayTakeOver whether to begin after the stored deployment

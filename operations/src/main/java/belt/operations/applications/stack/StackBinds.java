@@ -1,17 +1,11 @@
 package belt.operations.applications.stack;
 
 import belt.client.ClusterClient;
-import belt.client.NodeSummary;
-import belt.core.BeltException;
 import belt.core.StackLabel;
-import belt.model.ProjectMount;
 import belt.operations.applications.bind.BindPlan;
-import belt.operations.applications.bind.BindProblem;
 import belt.operations.applications.bind.BindState;
 import belt.operations.workspace.invocation.Reporter;
-import belt.operations.workspace.invocation.Risks;
 import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -45,39 +39,6 @@ record StackBinds(StackSpec stack, BindPlan plan, Reporter out) {
                         out),
                 plan,
                 out);
-    }
-
-    /// Warns about workers that are too old for shipped files.
-    ///
-    /// @throws BeltException.InvalidInput if a manager is too old
-    void checkNodes(ClusterClient manager, Reporter out) {
-        if (plan.sources().isEmpty()) {
-            return;
-        }
-        List<NodeSummary> old =
-                manager.nodes().list().stream()
-                        .filter(node ->
-                                node.ready()
-                                        && !node.description()
-                                                .features()
-                                                .contains(ProjectMount.FEATURE))
-                        .toList();
-        String problem =
-                "beltd on %s is too old for the bind mounts of %s"
-                        .formatted(
-                                Risks.named(old.stream().map(NodeSummary::hostname).toList()),
-                                Risks.named(
-                                        plan.sources().stream()
-                                                .map(BindPlan.Source::path)
-                                                .toList()));
-        if (old.stream().anyMatch(NodeSummary::manager)) {
-            throw new BeltException.InvalidInput(BindProblem.OLD_MANAGER, problem)
-                    .withRemedy("belt upgrade");
-        }
-        if (!old.isEmpty()) {
-            out.warnOnce(
-                    problem + "; their services run on other nodes until you run belt upgrade");
-        }
     }
 
     /// Adds the uploads of the files that the cluster lacks.

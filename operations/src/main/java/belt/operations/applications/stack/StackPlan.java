@@ -138,7 +138,6 @@ public record StackPlan(String stack, List<StackStep> steps) implements Plan<Sta
     private void executeSteps(StackRun run) throws InterruptedException {
         run.begin(this);
         // Nodes and containers may have changed since the plan was checked.
-        requireCapableManagers(run.manager());
 
         checkWriters(run.manager(), run.out(), List.of());
         try {
@@ -165,13 +164,6 @@ public record StackPlan(String stack, List<StackStep> steps) implements Plan<Sta
                 .filter(step -> !(step instanceof StackStep.Bookkeeping))
                 .map(StackStep::planned)
                 .toList();
-    }
-
-    /// @throws BeltException.InvalidInput if a manager is too old for one of the services
-    public void requireCapableManagers(ClusterClient manager) {
-        if (services().anyMatch(spec -> spec.hasRoutes())) {
-            StackRoutes.requireManagers(manager.nodes().list());
-        }
     }
 
     /// Warns about containers outside the stack that write to its claimed volumes.

@@ -67,7 +67,6 @@ public final class StackPlanner {
                                 BindState.read(manager, all.services(), stack.source().binds()),
                                 stack.name()),
                         out);
-        binds.checkNodes(manager, out);
         return binds.addTo(
                 planObjects(
                         manager, AnonymousVolumes.assumeDeployed(binds.stack(), all), all, options),

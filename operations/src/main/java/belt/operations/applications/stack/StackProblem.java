@@ -6,7 +6,6 @@ import belt.core.ProblemCode;
 public enum StackProblem implements ProblemCode {
     NOT_THERE("stack.not-there", "Create the missing object, or remove external: true"),
     CONTENT("stack.content-changed", "Give it another name in the file"),
-    NO_ROUTES("stack.routes-unsupported", "Upgrade beltd on the managers: belt upgrade"),
     AUTOSCALE("stack.autoscale", "Correct that key under x-belt.autoscale in the service"),
     CLAIM("stack.claim-refused", "Run the suggested command, then deploy again"),
     SPLIT_VOLUME(

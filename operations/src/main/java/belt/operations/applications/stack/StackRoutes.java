@@ -1,6 +1,5 @@
 package belt.operations.applications.stack;
 
-import belt.client.NodeSummary;
 import belt.client.PublishedPort;
 import belt.client.ServiceSummary;
 import belt.core.BeltException;
@@ -122,22 +121,6 @@ final class StackRoutes {
                                                 + other.getKey()
                                                 + " publishes"))
                 .findFirst();
-    }
-
-    /// An older manager would store routes and never serve them.
-    ///
-    /// @throws BeltException.InvalidInput if there is one
-    static void requireManagers(List<NodeSummary> nodes) {
-        for (NodeSummary node : nodes) {
-            if (node.manager() && !node.knowsRoutes()) {
-                throw new BeltException.InvalidInput(
-                                StackProblem.NO_ROUTES,
-                                "manager "
-                                        + node.hostname()
-                                        + " cannot serve routes: its beltd is too old")
-                        .withRemedy("belt upgrade");
-            }
-        }
     }
 
     /// The host names and paths that a spec takes.

@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
-/// Changes the cluster's {@link ImageTags}. Does nothing while a manager is too old to store them.
+/// Changes the cluster's {@link ImageTags}.
 public record TagRecorder(ClusterClient manager) {
     /// Records the images of these services for the tags that have no meaning yet.
     void remember(Collection<ServiceSpec> specs) {

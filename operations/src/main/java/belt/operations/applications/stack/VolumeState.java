@@ -189,22 +189,6 @@ public record VolumeState(
                 && writers.stream().allMatch(each -> each.maxTasks() <= 1);
     }
 
-    /// Claims and routes were released together, and only the latter show in a node's description.
-    boolean supportsClaims() {
-        return managers().allMatch(NodeSummary::knowsRoutes);
-    }
-
-    /// Whether a stored claim binds services without the label, and keeps a task and its replacement apart.
-    boolean enforcesClaims() {
-        return managers().allMatch(NodeSummary::knowsVolumes);
-    }
-
-    private Stream<NodeSummary> managers() {
-        return nodes.stream()
-                .flatMap(node -> Stream.ofNullable(node.present()))
-                .filter(NodeSummary::manager);
-    }
-
     Optional<ServiceVolumes> findService(String name) {
         return services.stream().filter(each -> each.service().equals(name)).findFirst();
     }

@@ -43,7 +43,7 @@ public final class TargetDataCheck {
             return Optional.ofNullable(
                     manager.volumes().survey(List.of(target.id())).get(target.id()));
         } catch (BeltException.MissingCredentials _) {
-            return Optional.empty(); // older managers answer only admins
+            return Optional.empty(); // this role can only preview a move
         }
     }
 

@@ -1,17 +1,11 @@
 package belt.operations.diagnosis.dashboard;
 
-import belt.client.ClusterClient;
 import belt.client.ClusterOverview;
 import belt.client.EventStream;
 import belt.client.EventStream.Event;
-import belt.client.ServiceSummary;
-import belt.client.TaskSamples;
 import belt.core.BeltException;
 import belt.core.Deadline;
-import belt.model.health.ServiceVerdict;
 import belt.operations.access.api.Apis;
-import belt.operations.access.api.NodeIndex;
-import belt.operations.applications.service.ServiceTasks;
 import belt.operations.diagnosis.doctor.Diagnosis;
 import belt.operations.diagnosis.doctor.Examination;
 import belt.operations.workspace.invocation.Limits;
@@ -23,15 +17,12 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// Keeps a {@link Board} up to date: reads the overview again and again, follows the events, and has the paths between
@@ -116,39 +107,6 @@ public final class BoardFeed implements AutoCloseable {
         return feed;
     }
 
-    public static ClusterOverview read(ClusterClient client, Instant now) {
-        return withVerdicts(client, client.system().overview(), now);
-    }
-
-    /// Computes the verdicts from the tasks if the leader is too old to send them.
-    public static ClusterOverview withVerdicts(
-            ClusterClient client, ClusterOverview overview, Instant now) {
-        Set<String> names =
-                overview.services().stream()
-                        .filter(each ->
-                                each.incomplete()
-                                        || each.trouble() != null
-                                        || !each.updateText().isEmpty())
-                        .map(ClusterOverview.Service::name)
-                        .collect(Collectors.toSet());
-        if (!overview.verdicts().isEmpty() || names.isEmpty()) {
-            return overview;
-        }
-        List<ServiceSummary> services =
-                client.services().list().stream()
-                        .filter(each -> names.contains(each.name()))
-                        .toList();
-        TaskSamples tasks = client.tasks().upToDate(services);
-        var nodes = new NodeIndex(client);
-        var verdicts = new HashMap<String, ServiceVerdict>();
-        for (ServiceSummary service : services) {
-            verdicts.put(
-                    service.name(),
-                    ServiceTasks.of(client, nodes, service, tasks.sample(service)).verdict(now));
-        }
-        return overview.withVerdicts(verdicts);
-    }
-
     private interface Work {
         void run() throws InterruptedException;
     }
@@ -224,7 +182,7 @@ public final class BoardFeed implements AutoCloseable {
         Duration pause = PERIOD;
         while (Deadline.in(pause).pause(pause)) {
             try {
-                ClusterOverview read = read(apis.manager().client(), clock.instant());
+                ClusterOverview read = apis.manager().client().system().overview();
                 pause = period(read);
                 change(() -> {
                     overview = read;

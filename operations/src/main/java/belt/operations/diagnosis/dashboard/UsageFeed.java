@@ -48,8 +48,6 @@ public final class UsageFeed implements AutoCloseable {
             do {
                 try {
                     add(apis.manager().client().system().load());
-                } catch (BeltException.NotFound _) {
-                    fail("the leader's beltd is too old to measure usage: run belt upgrade");
                 } catch (BeltException e) {
                     fail(String.valueOf(e.getMessage()));
                 }

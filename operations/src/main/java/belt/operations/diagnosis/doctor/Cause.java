@@ -23,7 +23,7 @@ public enum Cause implements ProblemCode {
             "node-failed",
             "beltd cannot participate in the cluster",
             "belt logs --unit beltd NODE"),
-    NODE_OUTDATED("node-outdated", "its beltd is too old", "belt node upgrade NODE"),
+    NODE_OUTDATED("node-outdated", "its beltd is too old", Kind.OUTDATED),
     CHECKS_FAIL(
             "checks-fail",
             "beltd responds, but cannot run its checks",
@@ -234,6 +234,7 @@ public enum Cause implements ProblemCode {
             case NAMES -> RESOLVER_FAILS;
             case LOOP -> LOOP_STALLED;
             case RAFT_LOG -> RAFT_LOG_STALLED;
+            case OUTDATED -> NODE_OUTDATED;
         };
     }
 

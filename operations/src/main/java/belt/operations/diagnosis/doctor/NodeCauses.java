@@ -166,14 +166,6 @@ final class NodeCauses {
                                             overlap.route())));
         }
         clock(node).ifPresent(all::add);
-        if (!node.facts().knowsSites()
-                && nodes.stream().anyMatch(each -> !each.facts().site().isEmpty())) {
-            all.add(
-                    Finding.of(
-                            Cause.NODE_OUTDATED,
-                            List.of(node.name()),
-                            node.name() + " cannot reach any node in another site"));
-        }
 
         all.addAll(fullDisks(node.name(), node.facts().disks()));
         return all;

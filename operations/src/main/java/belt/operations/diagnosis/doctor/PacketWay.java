@@ -385,9 +385,7 @@ record PacketWay(
         boolean tcp = port.filter(each -> !each.protocol().equals("tcp")).isEmpty();
         String socket =
                 target.address() + ":" + port.map(Port::target).orElse(0) + (tcp ? "" : "/udp");
-        // an older beltd tries a TCP port, whichever was asked for
-        boolean other = !tcp && (answer.equals("accepts") || answer.equals("refuses"));
-        return switch (other ? "pings" : answer) {
+        return switch (answer) {
             case "takes-datagrams" -> Hop.of(where, socket + " does not refuse datagrams", fault);
             case "accepts" -> Hop.of(where, socket + " accepts connections", fault);
             case "pings" -> Hop.of(where, target.address() + " responds", fault);

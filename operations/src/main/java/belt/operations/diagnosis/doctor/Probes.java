@@ -300,9 +300,7 @@ final class Probes {
                                 "client and task connectivity on "
                                         + node.name()
                                         + ": "
-                                        + (problem instanceof BeltException.NotFound
-                                                ? "its beltd is too old to test it"
-                                                : problem.getMessage())));
+                                        + problem.getMessage()));
     }
 
     private static Stream<Known> after(List<Known> ring, int position) {

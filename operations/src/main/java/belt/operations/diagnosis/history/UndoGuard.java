@@ -62,14 +62,10 @@ public final class UndoGuard {
     }
 
     private boolean isRunning() throws InterruptedException {
-        try {
-            return new OperationRecords(apis)
-                    .list(clock.instant()).stream()
-                            .filter(each -> each.state().active() && !each.who().isEmpty())
-                            .anyMatch(each -> name(each.command()).equals(name(entry.command())));
-        } catch (BeltException.MissingCredentials _) {
-            return false; // older managers show operations only to admins
-        }
+        return new OperationRecords(apis)
+                .list(clock.instant()).stream()
+                        .filter(each -> each.state().active() && !each.who().isEmpty())
+                        .anyMatch(each -> name(each.command()).equals(name(entry.command())));
     }
 
     /// `belt up`, `belt node drain`: the history and an operation write options differently.

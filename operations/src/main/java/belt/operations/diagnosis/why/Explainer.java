@@ -307,9 +307,7 @@ public final class Explainer {
         var reasons = new ArrayList<>(why.reasons());
         ScalingSummary scaling =
                 found(() -> client.services().scaling(service))
-                        .orElse(
-                                new ScalingSummary(
-                                        "the leader's beltd is too old for autoscaling", null));
+                        .orElse(new ScalingSummary("the service was just removed", null));
         reasons.add("it autoscales with " + scale.range() + " replicas: " + scaling.state());
         ScalingSummary.Step last = scaling.last();
         if (last != null) {

@@ -20,7 +20,7 @@ import java.util.function.Supplier;
 record GroupReasons(GroupPolicy rules, GroupStatus status, Instant now) {
     static GroupReasons of(ClusterClient client, Instant now) {
         StoredGroups groups = StoredGroups.of(client);
-        return new GroupReasons(groups.visiblePolicy(), groups.visibleStatus(), now);
+        return new GroupReasons(groups.policy(), groups.status(), now);
     }
 
     /// @param name its pattern, or what comes before the first bracket of that

@@ -2,7 +2,6 @@ package belt.operations.machines.machine;
 
 import belt.client.ClusterClient;
 import belt.client.ResourceClient;
-import belt.core.BeltException;
 import belt.model.state.GroupDecision;
 import belt.model.state.GroupPolicy;
 import belt.model.state.GroupStatus;
@@ -21,24 +20,6 @@ public record StoredGroups(ResourceClient resources) {
 
     public GroupStatus status() {
         return resources.find(GroupStatus.KIND, GroupStatus.NAME).orElse(GroupStatus.NONE);
-    }
-
-    /// For explanations, which every role gets. Older managers show groups only to admins.
-    public GroupPolicy visiblePolicy() {
-        try {
-            return policy();
-        } catch (BeltException.MissingCredentials _) {
-            return GroupPolicy.NONE;
-        }
-    }
-
-    /// See {@link #visiblePolicy}.
-    public GroupStatus visibleStatus() {
-        try {
-            return status();
-        } catch (BeltException.MissingCredentials _) {
-            return GroupStatus.NONE;
-        }
     }
 
     public void changeStatus(UnaryOperator<GroupStatus> change) {

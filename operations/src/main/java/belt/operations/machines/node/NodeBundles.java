@@ -2,6 +2,7 @@ package belt.operations.machines.node;
 
 import belt.core.BeltException;
 import belt.core.NaturalOrder;
+import belt.model.MinimumVersion;
 import belt.operations.workspace.cluster.MachineLabels;
 import belt.operations.workspace.cluster.OperateProblem;
 import belt.operations.workspace.invocation.Environment;
@@ -41,13 +42,23 @@ public final class NodeBundles implements NodeSpec.BundleSource {
         this.version = version;
     }
 
+    /// @throws BeltException.Refused if the environment asks for a version below the {@link MinimumVersion}
     public static NodeBundles of(Environment environment) {
+        Optional<String> version = environment.variable(VERSION);
+        if (version.filter(MinimumVersion::isAbove).isPresent()) {
+            throw new BeltException.Refused(
+                            OperateProblem.NO_SUCH_VERSION,
+                            "cannot install beltd %s: the oldest supported version is %s"
+                                    .formatted(version.get(), MinimumVersion.TEXT))
+                    .withDetail(
+                            "to return to an older release, use that release to restore a backup that it made");
+        }
         return new NodeBundles(
                 List.of(
                         environment.home().resolve("cluster-runtime/daemon/target/bundle"),
                         environment.home().resolve("bundle"),
                         environment.xdg("XDG_DATA_HOME", ".local/share").resolve("bundle")),
-                environment.variable(VERSION));
+                version);
     }
 
     /// An environment in which nodes get this version of beltd.

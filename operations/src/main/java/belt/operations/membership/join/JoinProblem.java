@@ -14,9 +14,6 @@ public enum JoinProblem implements ProblemCode {
     NO_PUBLIC_ADDRESS(
             "join.site-unreachable",
             "Give the managers, and the nodes of all sites but one, a public address"),
-    TOO_OLD(
-            "join.nodes-too-old",
-            "Run belt manager upgrade and belt node upgrade, then join again"),
     NO_ANSWER(
             "join.no-answer",
             "Open the port to the new node: run belt firewall apply for a cloud provider, or configure your router"),

@@ -5,7 +5,6 @@ import belt.client.NodeSummary;
 import belt.core.BeltException;
 import belt.core.Fanout;
 import belt.core.Outcome;
-import belt.model.NodeDescription;
 import belt.operations.Progress;
 import belt.operations.access.api.Apis;
 import belt.operations.access.api.MachineNodes;
@@ -130,7 +129,6 @@ public final class JoinUserData {
                         cluster.name(),
                         places(request, sites, site -> tunnels ? from(site, managers) : inOneSite),
                         tunnels || survey.hasExposedMember(),
-                        supportsSpecs(nodes),
                         manager.cluster().rootPem(),
                         bundles,
                         engine,
@@ -140,14 +138,6 @@ public final class JoinUserData {
                         engineOptions);
         String ours = script.text(new NodeFileRenderer());
         return spec.withUserData(together(ours, spec.userData()));
-    }
-
-    /// Whether all managers among these nodes apply the node specs of join tickets.
-    public static boolean supportsSpecs(List<NodeSummary> nodes) {
-        return nodes.stream()
-                .filter(NodeSummary::manager)
-                .allMatch(node ->
-                        node.description().features().contains(NodeDescription.TICKET_SPECS));
     }
 
     /// Announces several orders of workers, so that the first ones install WireGuard if a later one adds a site.

@@ -1,12 +1,10 @@
 package belt.operations.membership.join;
 
-import belt.client.NodeSummary;
 import belt.core.BeltException;
 import belt.net.Cidr;
 import belt.operations.workspace.cluster.Nodes;
 import belt.provider.Site;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -159,26 +157,5 @@ public final class SiteCheck {
         return new BeltException.InvalidInput(JoinProblem.NO_PUBLIC_ADDRESS, why)
                 .withDetail(how)
                 .withRemedy(command);
-    }
-
-    /// For a cluster that would have several sites: an older node would reach none but its own. A worker that is down may be
-    /// gone for good, and is no obstacle.
-    ///
-    /// @throws BeltException.Refused if a node knows nothing of sites
-    static void requireNewNodes(List<NodeSummary> nodes) {
-        Optional<NodeSummary> old =
-                nodes.stream()
-                        .filter(each -> !each.knowsSites() && (each.manager() || each.ready()))
-                        .min(Comparator.comparing(each -> !each.manager()));
-        if (old.isPresent()) {
-            boolean manager = old.get().manager();
-            throw new BeltException.Refused(
-                            JoinProblem.TOO_OLD,
-                            "the "
-                                    + (manager ? "manager " : "worker ")
-                                    + old.get().hostname()
-                                    + " runs a version of beltd that does not support multiple sites")
-                    .withRemedy(manager ? "belt manager upgrade" : "belt node upgrade");
-        }
     }
 }

@@ -33,7 +33,6 @@ public final class SiteSurvey {
     private final List<SiteCheck.Part> planned = new ArrayList<>();
     private final Set<String> memberSites = new HashSet<>();
     private final Set<String> allSites = new HashSet<>();
-    private List<NodeSummary> nodes = List.of();
     private boolean exposedMember;
 
     private record Present(Machine machine, boolean manager) {}
@@ -50,7 +49,6 @@ public final class SiteSurvey {
     ///
     /// @param members as {@link belt.client.NodeClient#list} lists them
     public SiteSurvey withMembers(List<NodeSummary> members) {
-        nodes = List.copyOf(members);
         MachineNodes mapping = MachineNodes.of(cluster, members);
         for (NodeSummary node : members) {
             Machine machine = mapping.findMachine(node).orElse(null);
@@ -140,7 +138,6 @@ public final class SiteSurvey {
         }
         parts.addAll(planned);
         SiteCheck.require(parts);
-        SiteCheck.requireNewNodes(nodes);
     }
 
     /// The ranges of a machine's VPC, where that is the one of the provider's present options.

@@ -103,12 +103,10 @@ public final class DrainWaiter {
                                 task.running()
                                         && task.desired() == TaskState.RUNNING
                                         && !ids.contains(task.nodeId()))
-                // An older leader does not move it.
-                || !proxy.spec().container().labels().containsKey(ProxyLabels.LINGERS)
                 || client.nodes().list().stream()
                         .noneMatch(node ->
                                 node.ready()
-                                        && node.knowsRoutes()
+                                        && !node.description().outdated()
                                         && node.availability() == Availability.ACTIVE);
     }
 

@@ -1,6 +1,5 @@
 package belt.operations.membership.member;
 
-import belt.client.ClientProblem;
 import belt.client.ClusterClient;
 import belt.client.ClusterSummary;
 import belt.core.BeltException;
@@ -17,8 +16,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/// Brings back workers that missed a rotation of the node CA and whose certificate the managers have not recorded, for example because
-/// they ran an older version. The operator has just provisioned their API over SSH, and vouches for the certificate that it reports.
+/// Brings back workers that missed a rotation of the node CA and whose certificate the managers have not recorded.
+/// The operator has just provisioned their API over SSH, and vouches for the certificate that it reports.
 record LeftBehindWorkers(Apis apis, Polling polling, Progress progress) {
     void readmit(List<Machine> machines) throws InterruptedException {
         Map<Machine, String> behind = find(machines);
@@ -26,7 +25,9 @@ record LeftBehindWorkers(Apis apis, Polling polling, Progress progress) {
         for (Apis.Reached worker : apis.answering(List.copyOf(behind.keySet()))) {
             String id = worker.client().system().node().id();
             if (id.equals(behind.get(worker.machine()))) {
-                apis.recentManager().resources().put(NodeCertificate.KIND, id, certificate(worker));
+                apis.recentManager()
+                        .resources()
+                        .put(NodeCertificate.KIND, id, worker.client().system().certificate());
                 progress.note(worker.machine().name() + " is switching to the new node CA");
                 waiting.add(id);
             }
@@ -44,20 +45,7 @@ record LeftBehindWorkers(Apis apis, Polling polling, Progress progress) {
         }
     }
 
-    private static NodeCertificate certificate(Apis.Reached worker) {
-        try {
-            return worker.client().system().certificate();
-        } catch (BeltException.NotFound e) {
-            String name = worker.machine().name();
-            throw new BeltException.Refused(
-                            ClientProblem.NOT_UNDERSTOOD,
-                            name + " missed a CA rotation, and its beltd is too old to catch up",
-                            e)
-                    .withRemedy("belt repair " + name);
-        }
-    }
-
-    /// @return their node IDs; none without a leader, which a repair does not require
+    /// @return their node IDs; none without a supported leader, which a repair does not require
     private Map<Machine, String> find(List<Machine> machines) throws InterruptedException {
         var behind = new HashMap<Machine, String>();
         List<Machine> workers =
@@ -85,7 +73,7 @@ record LeftBehindWorkers(Apis apis, Polling polling, Progress progress) {
                                         && !CaRotation.follows(node, cluster))
                         .ifPresent(node -> behind.put(machine, node.id()));
             }
-        } catch (BeltException.Unreachable _) {
+        } catch (BeltException.Unreachable | BeltException.Refused _) {
             return Map.of();
         }
         return behind;

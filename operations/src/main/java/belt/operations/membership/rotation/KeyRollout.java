@@ -168,7 +168,7 @@ public final class KeyRollout {
         var stalled = new AtomicReference<>(Deadline.in(STALLED));
         polling.until(() -> {
             var answers = apis.manager().client().sessions().ask(pending, QUERY_TIMEOUT);
-            // Older nodes are not asked.
+            // A role that may not ask gets no answers.
             pending.keySet().retainAll(answers.keySet());
             answers.forEach((name, answer) -> {
                 if (answer.outcome() instanceof Outcome.Done<AccessStatus>(_, var status)) {

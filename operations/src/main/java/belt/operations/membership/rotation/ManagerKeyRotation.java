@@ -122,11 +122,6 @@ public final class ManagerKeyRotation {
     public void record(KeyKind kind) throws InterruptedException {
         apis.changeThroughElections(
                 "the rotation is in the history",
-                manager -> {
-                    if (!manager.cluster().recordRotation(kind.word())) {
-                        out.warnOnce(
-                                "the managers are too old to record the rotation in their history");
-                    }
-                });
+                manager -> manager.cluster().recordRotation(kind.word()));
     }
 }

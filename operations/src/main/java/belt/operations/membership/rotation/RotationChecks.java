@@ -4,6 +4,7 @@ import belt.client.ClusterClient;
 import belt.client.ClusterSummary;
 import belt.client.NodeSummary;
 import belt.core.BeltException;
+import belt.model.MinimumVersion;
 import belt.model.NodeState;
 import belt.operations.access.api.Apis;
 import belt.operations.access.api.MachineNodes;
@@ -117,18 +118,13 @@ public final class RotationChecks {
     }
 
     private void requireReady(Set<KeyKind> kinds, NodeSummary node, boolean inInventory) {
-        boolean affected =
-                kinds.contains(KeyKind.OPERATOR_CA) && node.ready()
-                        || node.manager()
-                                && (kinds.contains(KeyKind.LOG)
-                                        || kinds.contains(KeyKind.SECRETS)
-                                        || kinds.contains(KeyKind.HTTPS));
-        if (affected && !node.knowsKeyRotation()) {
+        if (kinds.contains(KeyKind.OPERATOR_CA) && node.ready() && node.description().outdated()) {
             throw blocked(
                             "node "
                                     + node.hostname()
-                                    + " or the leader runs a version that cannot rotate keys")
-                    .withRemedy("belt upgrade");
+                                    + " runs a version of beltd that is older than "
+                                    + MinimumVersion.TEXT)
+                    .withRemedy("belt repair " + node.hostname());
         }
         if (node.state() == NodeState.DOWN
                 && node.manager()

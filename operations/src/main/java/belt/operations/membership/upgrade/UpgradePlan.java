@@ -15,15 +15,13 @@ import java.util.stream.Stream;
 /// @param nodes all nodes as they were when the plan was made
 /// @param byDemotion what becomes of the tasks of the first part
 /// @param byDrain the same for the second
-/// @param reservedMounts the mounts that upgraded managers would no longer serve
 public record UpgradePlan(
         List<NodeSummary> nodes,
         ManagerUpgradePlan managers,
         Relocation byDemotion,
         NodeUpgradePlan inPlace,
         Relocation byDrain,
-        Waves.Pace pace,
-        List<ReservedMount> reservedMounts) {
+        Waves.Pace pace) {
     public List<PlannedChange> planned() {
         return Stream.concat(managers.planned().stream(), inPlace.planned().stream()).toList();
     }

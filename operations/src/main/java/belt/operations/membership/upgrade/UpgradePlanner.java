@@ -81,19 +81,13 @@ public record UpgradePlanner(
             throws InterruptedException {
         NodeUpgradePlan inPlace =
                 NodeUpgradePlan.of(cluster, pending, others, nodes, scope, named, rebooted);
-        boolean updatesManager =
-                managers.steps().stream().anyMatch(step -> !step.update().isEmpty())
-                        || inPlace.steps().stream()
-                                .anyMatch(
-                                        step -> step.node().manager() && !step.update().isEmpty());
         return new UpgradePlan(
                 nodes,
                 managers,
                 managers.steps().isEmpty() ? Relocation.NONE : managers.relocation(apis),
                 inPlace,
                 inPlace.relocation(apis, pace),
-                pace,
-                updatesManager ? ReservedMount.find(apis.manager().client()) : List.of());
+                pace);
     }
 
     private List<Machine> among(List<Machine> machines, Predicate<NodeSummary> wanted) {

@@ -66,8 +66,7 @@ final class DataGuard {
                 || neverRanAnything(node, machine)) {
             return data.map(each -> "it holds " + each);
         }
-        return Optional.of(
-                "it has not reported its data (its beltd is too old, or its engine is not responding)");
+        return Optional.of("it has not reported its data (its engine may not be responding)");
     }
 
     /// Why a machine without a node record must stay. One that failed to join is removed with its creation, so this one was a node.

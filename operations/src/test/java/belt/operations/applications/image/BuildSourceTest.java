@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import belt.core.tar.TarInput;
+import belt.model.image.BuildStream;
 import belt.model.image.ClusterImage;
 import belt.operations.applications.compose.ComposeReader;
 import belt.operations.applications.compose.SilentEnvironment;
@@ -64,11 +64,18 @@ class BuildSourceTest {
 
     private static Map<String, String> sent(BuildSource source) throws IOException {
         var out = new ByteArrayOutputStream();
-        BuildUpload.forClassic(source, Map.of(), Map.of(), "x86_64").writeArchive(out);
-        var tar = new TarInput(new ByteArrayInputStream(out.toByteArray()));
+        BuildUpload upload = BuildUpload.forClassic(source, Map.of(), Map.of(), "x86_64");
+        upload.writeStream(out, upload.digests());
+        var in = new ByteArrayInputStream(out.toByteArray());
+        BuildStream.readRequest(in);
         var files = new HashMap<String, String>();
-        for (Optional<String> name = tar.nextFile(); name.isPresent(); name = tar.nextFile()) {
-            files.put(name.get(), new String(tar.readAllBytes(), StandardCharsets.UTF_8));
+        for (var item = BuildStream.readItem(in);
+                item.isPresent();
+                item = BuildStream.readItem(in)) {
+            if (item.get().attached()) {
+                byte[] content = in.readNBytes(Math.toIntExact(item.get().entry().sizeBytes()));
+                files.put(item.get().entry().path(), new String(content, StandardCharsets.UTF_8));
+            }
         }
         return files;
     }

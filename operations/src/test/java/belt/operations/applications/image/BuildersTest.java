@@ -1,10 +1,8 @@
 package belt.operations.applications.image;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import belt.client.NodeSummary;
-import belt.core.BeltException;
 import belt.model.Availability;
 import belt.model.NodeDescription;
 import belt.model.NodeState;
@@ -16,7 +14,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -111,18 +108,5 @@ class BuildersTest {
                 .containsExactly("z-builder", "manager", "a");
         assertThat(mixed.of("arm64")).extracting(NodeSummary::hostname).containsExactly("pi");
         assertThat(mixed.of("riscv64")).isEmpty();
-    }
-
-    @Test
-    void oldNodesThatCouldGetATaskOrLeadAreNamed() {
-        var old =
-                new Builders(
-                        Stream.of("manager-drained", "worker", "drained", "down")
-                                .map(name -> node(name, "x86_64", false))
-                                .toList());
-        assertThat(old.outdated()).containsExactly("manager-drained", "worker");
-        assertThatThrownBy(old::requireCurrent)
-                .isInstanceOf(BeltException.Refused.class)
-                .hasMessageContaining("too old");
     }
 }

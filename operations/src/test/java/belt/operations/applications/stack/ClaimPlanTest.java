@@ -9,7 +9,6 @@ import belt.model.Dialect;
 import belt.model.ServiceSpec;
 import belt.model.ServiceVolumes;
 import belt.model.placement.HostFacts;
-import belt.operations.Summaries;
 import belt.operations.applications.compose.ComposeReader;
 import belt.operations.applications.compose.ProjectConverter;
 import belt.operations.applications.compose.SilentEnvironment;
@@ -192,18 +191,6 @@ class ClaimPlanTest {
                 .asString()
                 .contains("shop_data", "x-belt: {claim: true}");
         assertThat(plan("a: {DATA}", "x-belt: {claim: false}", running(old)).notices()).isEmpty();
-    }
-
-    @Test
-    void anOldManagerGetsNoClaims() {
-        var old = Summaries.node("n1").id("id").manager(true).build();
-        assertThat(
-                        plan(
-                                        "a: {DATA}",
-                                        "",
-                                        VolumeState.EMPTY.withJoining(List.of(PlannedNode.of(old))))
-                                .specs())
-                .isEqualTo(stack("a: {DATA}", "").services());
     }
 
     @Test

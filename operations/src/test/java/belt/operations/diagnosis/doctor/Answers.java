@@ -27,7 +27,6 @@ final class Answers {
         final int number;
         String id;
         String dataPath;
-        boolean knowsSites = true;
         boolean portsSkipped;
         String site = "";
         final List<String> tunnels = new ArrayList<>();
@@ -74,7 +73,6 @@ final class Answers {
                             differences,
                             List.of(new NetworkFacts.Disk("/var/lib/belt", freeBytes)),
                             "",
-                            knowsSites,
                             site,
                             tunnels,
                             "");

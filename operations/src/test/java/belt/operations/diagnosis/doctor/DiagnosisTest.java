@@ -79,14 +79,6 @@ class DiagnosisTest {
                             "node3 ↔ node1, node2, node4: WireGuard on 51821/udp gets no response",
                             answers -> answers.cutOffSiteOf(3)),
                     new Case(
-                            "a beltd from before sites",
-                            Cause.NODE_OUTDATED,
-                            "node3 cannot reach any node in another site",
-                            answers -> {
-                                answers.node(3).knowsSites = false;
-                                answers.node(4).site = "cloud";
-                            }),
-                    new Case(
                             "51820/udp is dropped",
                             Cause.ENCRYPTED_PORT_CLOSED,
                             "node3 ↔ node1, node2, node4: WireGuard on 51820/udp gets no response",
@@ -311,6 +303,7 @@ class DiagnosisTest {
                         Cause.NODE_SILENT,
                         Cause.NODE_LOCKED,
                         Cause.NODE_FAILED,
+                        Cause.NODE_OUTDATED,
                         Cause.CHECKS_FAIL,
                         Cause.NO_NETWORKS,
                         Cause.ADDRESS_REWRITTEN,

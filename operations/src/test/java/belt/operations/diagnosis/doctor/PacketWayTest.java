@@ -212,13 +212,14 @@ class PacketWayTest {
         var udp = new Question("web", "5353/udp", "node1", List.of());
         changed.put("answer 1", "takes-datagrams");
         changed.put("answer 2", "refuses-datagrams");
+        changed.put("answer 3", "takes-datagrams");
         assertThat(hops(udp))
                 .filteredOn(hop -> hop.where().startsWith("web."))
                 .extracting(Hop::what)
                 .containsExactly(
                         "10.0.0.1:53/udp does not refuse datagrams",
                         "nothing is listening on 10.0.0.2:53/udp",
-                        "10.0.0.3 responds"); // an older beltd, which has tried TCP
+                        "10.0.0.3:53/udp does not refuse datagrams");
         assertThat(cause(broken(udp))).isEqualTo(Cause.TASK_REFUSES);
     }
 }

@@ -4,10 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import belt.client.NodeSummary;
 import belt.core.BeltException;
-import belt.model.NodeDescription;
-import belt.operations.Summaries;
 import belt.operations.access.api.ManagerPlace;
 import belt.operations.membership.join.SiteCheck.Part;
 import belt.provider.Site;
@@ -100,24 +97,5 @@ class SiteCheckTest {
         assertThat(new SilentManagers("", managers).words())
                 .isEqualTo(
                         "m1 of site a at 203.0.113.1:2377/tcp, m2 of site b at 203.0.113.2:2377/tcp");
-    }
-
-    private static NodeSummary node(String name, String... features) {
-        return Summaries.node(name)
-                .manager(name.startsWith("m"))
-                .features(List.of(features))
-                .build();
-    }
-
-    @Test
-    void refusesNodesThatKnowNothingOfSites() {
-        NodeSummary recent = node("m1", NodeDescription.SITES);
-        assertThatCode(() -> SiteCheck.requireNewNodes(List.of(recent))).doesNotThrowAnyException();
-        NodeSummary worker = node("w1");
-        assertThatThrownBy(() -> SiteCheck.requireNewNodes(List.of(recent, worker)))
-                .hasMessageStartingWith("the worker w1 runs");
-        assertThatThrownBy(() -> SiteCheck.requireNewNodes(List.of(recent, worker, node("m2"))))
-                .hasMessageStartingWith(
-                        "the manager m2 runs a version of beltd that does not support multiple sites");
     }
 }

@@ -18,24 +18,12 @@ import belt.spec.json.JsonWriter;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// `/belt/v1/images`, and the answers that a registry would give for these images, by which Docker's client pins them too.
 public final class ClusterImagesApi {
     private static final String PATH = "/belt/v1/images";
-    private static final List<String> BUILD_OPTIONS =
-            List.of(
-                    "dockerfile",
-                    "target",
-                    "buildargs",
-                    "labels",
-                    "networkmode",
-                    "nocache",
-                    "pull",
-                    ClusterImage.BASES);
 
     private final LocalNode local;
 
@@ -46,11 +34,6 @@ public final class ClusterImagesApi {
     /// Before the route for all other registries.
     public void addTo(Router router) {
         router.on(Permission.READ, "GET", PATH, (exchange, _) -> list(exchange))
-                .on(
-                        Permission.DEPLOY,
-                        "POST",
-                        PATH + "/build",
-                        (exchange, _) -> buildArchive(exchange))
                 .on(Permission.READ, "GET", PATH + "/builder", (exchange, _) -> builder(exchange))
                 .on(
                         Permission.DEPLOY,
@@ -135,16 +118,6 @@ public final class ClusterImagesApi {
                 200,
                 "text/plain",
                 String.join("\n", images().missingFiles(digests)).getBytes(StandardCharsets.UTF_8));
-    }
-
-    private void buildArchive(Exchange exchange) throws IOException, InterruptedException {
-        ClusterImages images = images();
-        Map<String, String> options =
-                BUILD_OPTIONS.stream()
-                        .filter(exchange.query()::has)
-                        .collect(Collectors.toMap(name -> name, exchange.query()::text));
-        ProgressReply.of(
-                exchange, (context, output) -> images.buildArchive(options, context, output));
     }
 
     private void load(Exchange exchange) throws IOException, InterruptedException {

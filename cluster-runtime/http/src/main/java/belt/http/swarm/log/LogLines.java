@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Converts chunks of tasks' logs to Docker's stream: one frame per line, with its origin if details are requested.
 /// Chunks are accepted without waiting and buffered until the client reads them. Nodes pause while the client is behind.
-/// Older nodes do not pause, so the buffer also has a limit, at which the stream ends with an error.
+/// The buffer also has a limit, at which the stream ends with an error.
 final class LogLines implements LogSource.Sink {
     private static final int KEPT_BYTES = 16 << 20;
     private static final int PAUSE_BYTES = 1 << 20;

@@ -108,7 +108,7 @@ public interface ClusterControl {
 
     /// Sends queries to nodes, all at once.
     ///
-    /// @return the replies by the index of their query; none for a node that is too old
+    /// @return the replies by the index of their query
     Map<Integer, RelayedQuery.Reply> queryNodes(List<RelayedQuery> queries, Duration timeout)
             throws InterruptedException;
 

@@ -9,7 +9,6 @@ import belt.model.image.ClusterImage;
 import belt.model.image.CopiedFile;
 import java.io.InputStream;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -30,12 +29,6 @@ public interface ClusterImages {
     /// @param request a {@link belt.model.image.BuildStream}
     /// @param output gets what the build prints, in pieces
     String build(InputStream request, Consumer<String> output) throws InterruptedException;
-
-    /// Builds for older versions of `belt`.
-    ///
-    /// @param options the parameters of the engine's `POST /build`
-    String buildArchive(Map<String, String> options, InputStream context, Consumer<String> output)
-            throws InterruptedException;
 
     /// @param archive as `docker save` writes it
     String add(InputStream archive) throws InterruptedException;

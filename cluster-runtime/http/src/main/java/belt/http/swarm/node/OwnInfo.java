@@ -10,7 +10,7 @@ import java.util.List;
 /// What `docker info` shows of a node without an engine. The member names are the engine's.
 ///
 /// @param hostname the node's name
-/// @param beltVersion such as `0.2.0+d35f5234`
+/// @param beltVersion such as `1.2.0+d35f5234`
 /// @param architecture as the node reports it to a cluster
 /// @param cpus processors
 /// @param memoryBytes of the node

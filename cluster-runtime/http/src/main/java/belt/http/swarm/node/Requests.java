@@ -50,9 +50,4 @@ public final class Requests {
                             + "\": invalid syntax");
         }
     }
-
-    /// Whether the client is a version of belt before 0.3.0. Those versions send no version number.
-    public static boolean isFromEarlyBelt(Exchange exchange) {
-        return "belt".equals(exchange.header("User-Agent"));
-    }
 }

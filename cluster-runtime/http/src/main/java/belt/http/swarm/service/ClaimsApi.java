@@ -114,7 +114,7 @@ public final class ClaimsApi {
             Exchange exchange, List<String> parts, LocalNode.Standing.Leading leading) {
         Service service = leading.store().read(view -> Lookup.service(view, parts.getFirst()));
         Node node = leading.store().read(view -> Lookup.node(view, exchange.query().text("node")));
-        // An older node leaves the pull to the task.
+        // A node without an engine has nothing to pull.
         boolean ready =
                 !node.description().knowsRegistryImages()
                         || leading.control().prepareImages(node.id(), service.spec());

@@ -4,7 +4,6 @@ import belt.core.StackLabel;
 import belt.core.json.JsonObject;
 import belt.http.server.ApiVersion;
 import belt.http.server.Exchange;
-import belt.http.swarm.node.Requests;
 import belt.model.ContainerFeatures;
 import belt.model.ContainerSpec;
 import belt.model.Privileges;
@@ -15,7 +14,6 @@ import belt.model.route.Acme;
 import belt.model.route.Route;
 import belt.model.scale.Autoscale;
 import belt.model.schedule.Schedule;
-import belt.model.setting.Claims;
 import belt.spec.json.EchoMarkers;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -68,14 +66,6 @@ record PreservedSettings(ServiceSpec spec, List<String> warnings) {
             spec = spec.withDialect(stored.dialect());
         }
         if (EchoMarkers.hasCompleteLabels(body)) {
-            // An inspected spec has a runtime, and one converted from a Compose file has none.
-            boolean converted =
-                    task.text("Runtime").isEmpty()
-                            || (sent.claims().byDefault().isEmpty()
-                                    && !stored.claims().byDefault().isEmpty());
-            if (converted && Requests.isFromEarlyBelt(exchange)) {
-                spec = spec.withClaims(withDefaultClaims(stored.claims(), sent.claims()));
-            }
             return new PreservedSettings(spec, List.of());
         }
         spec = spec.withSettings(settings(body, stored, sent));
@@ -92,18 +82,6 @@ record PreservedSettings(ServiceSpec spec, List<String> warnings) {
                             .formatted(stored.replicas(), spec.name(), sent.replicas()));
         }
         return new PreservedSettings(spec, warnings);
-    }
-
-    /// Versions of belt before 0.3.0 return the marker when they deploy a file, but know neither default claims nor overlap.
-    private static Claims withDefaultClaims(Claims stored, Claims sent) {
-        var volumes = new LinkedHashSet<>(stored.volumes());
-        volumes.retainAll(stored.byDefault());
-        volumes.addAll(sent.volumes());
-        return new Claims(
-                sent.declared(),
-                List.copyOf(volumes),
-                sent.overlapping().isEmpty() ? stored.overlapping() : sent.overlapping(),
-                stored.byDefault());
     }
 
     private static ServiceSettings settings(JsonObject body, ServiceSpec stored, ServiceSpec sent) {
