@@ -17,6 +17,7 @@ import belt.model.backup.RepositoryRequest;
 import belt.model.backup.SnapshotListing;
 import belt.model.backup.SnapshotPage;
 import belt.operations.access.api.Apis;
+import belt.operations.access.api.OutdatedNodes;
 import belt.operations.access.api.Polling;
 import belt.operations.workspace.invocation.Reporter;
 import java.time.Duration;
@@ -76,6 +77,7 @@ public final class BackupRepository {
         return Collections.max(
                 manager.nodes().list(),
                 Comparator.comparing(BackupRepository::isUsable)
+                        .thenComparing(node -> !node.description().outdated())
                         .thenComparing(node ->
                                 claim.filter(each -> each.nodeId().equals(node.id())).isPresent()));
     }
@@ -103,6 +105,7 @@ public final class BackupRepository {
             List<RepositoryRequest.Fetch> fetches,
             String wantedId)
             throws InterruptedException {
+        OutdatedNodes.requireNone(apis.machineNodes(List.of(node)));
         removeLeftovers();
         var request = new RepositoryRequest(job.settings(), operation, fetches, wantedId);
         String name = "belt-restic-" + RandomId.next().substring(0, 8);

@@ -4,6 +4,7 @@ import belt.client.ClusterClient;
 import belt.client.NodeSummary;
 import belt.operations.access.api.Apis;
 import belt.operations.access.api.MachineNodes;
+import belt.operations.access.api.OutdatedNodes;
 import belt.operations.access.ssh.ClusterSsh;
 import belt.operations.workspace.state.ClusterState;
 import belt.provider.Machine;
@@ -87,6 +88,7 @@ public final class VolumeMover {
             VolumeHandover.Work others)
             throws InterruptedException {
         NodeSummary source = group.getFirst().node().orElseThrow();
+        OutdatedNodes.requireNone(apis.machineNodes(List.of(source, target)));
         Machine from = apis.requireMachine(source);
         Machine to = apis.requireMachine(target);
         SshClient client = ssh.client(List.of(from, to));
