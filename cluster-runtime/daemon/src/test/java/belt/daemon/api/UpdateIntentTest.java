@@ -131,7 +131,7 @@ class UpdateIntentTest {
     }
 
     @Test
-    void theDialectStaysUntilAClientRemovesIt() throws IOException {
+    void aClientThatDoesNotKnowTheDialectCanTurnAProjectIntoAStack() throws IOException {
         create(
                 "/services",
                 "{'Name':'web','TaskTemplate':{'ContainerSpec':{'Image':'x','TaskOptions':['keep-unhealthy']}}}");
@@ -141,9 +141,6 @@ class UpdateIntentTest {
         update(
                 "/services/web",
                 spec -> spec.remove("TaskTemplate", "ContainerSpec", "TaskOptions"));
-        assertThat(get("/services/web").object("Spec").text("Dialect")).isEqualTo("compose");
-
-        update("/services/web", spec -> spec.remove("Dialect"));
         assertThat(get("/services/web").object("Spec").has("Dialect")).isFalse();
     }
 

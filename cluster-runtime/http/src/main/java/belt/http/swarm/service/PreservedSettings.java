@@ -6,10 +6,12 @@ import belt.http.server.ApiVersion;
 import belt.http.server.Exchange;
 import belt.model.ContainerFeatures;
 import belt.model.ContainerSpec;
+import belt.model.Dialect;
 import belt.model.Privileges;
 import belt.model.ServiceMode;
 import belt.model.ServiceSettings;
 import belt.model.ServiceSpec;
+import belt.model.TaskOption;
 import belt.model.route.Acme;
 import belt.model.route.Route;
 import belt.model.scale.Autoscale;
@@ -64,6 +66,10 @@ record PreservedSettings(ServiceSpec spec, List<String> warnings) {
                 && !spec.container().taskOptions().equals(sent.container().taskOptions())) {
             // The dialect is preserved together with the task options that implement it.
             spec = spec.withDialect(stored.dialect());
+        } else if (TaskOption.KEEP_UNHEALTHY.isSet(stored.container())
+                && !TaskOption.KEEP_UNHEALTHY.isSet(spec.container())) {
+            // A client that edits the inspected spec sends the old dialect back.
+            spec = spec.withDialect(Dialect.STACK);
         }
         if (EchoMarkers.hasCompleteLabels(body)) {
             return new PreservedSettings(spec, List.of());
