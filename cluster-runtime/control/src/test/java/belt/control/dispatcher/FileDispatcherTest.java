@@ -31,7 +31,6 @@ class FileDispatcherTest {
 
     private final SteppedCluster cluster = new SteppedCluster();
     private final FileDispatcher desk = new FileDispatcher(cluster.store);
-    private Node idle;
     private Node node;
     private String wanted;
     private String other;
@@ -56,7 +55,6 @@ class FileDispatcherTest {
                 .hasSize(3)
                 .allSatisfy(each -> assertThat(each.nodeId()).isEqualTo(node.id()));
         task = cluster.running(web).getFirst();
-        idle = cluster.join(Specs.node("idle"));
     }
 
     @Test
@@ -68,6 +66,7 @@ class FileDispatcherTest {
 
     @Test
     void givesNothingElse() {
+        Node idle = cluster.join(Specs.node("idle"));
         assertRefused(desk.answer(node.id(), new FileRequest(task.id(), other)));
         assertRefused(desk.answer(idle.id(), new FileRequest(task.id(), wanted)));
 
