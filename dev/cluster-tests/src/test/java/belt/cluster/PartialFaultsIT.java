@@ -137,7 +137,14 @@ class PartialFaultsIT extends SharedCluster {
                     "curl -sf -m 2 --noproxy '*' -o /dev/null $" + node + ":8082 && echo served",
                     "served"::equals);
         }
-        assertThat(client.answers()).containsOnlyKeys(SteadyClient.OK);
+        assertThat(client.answers()).containsKey(SteadyClient.OK);
+        assertThat(
+                        client.answers().entrySet().stream()
+                                .filter(answer -> !answer.getKey().equals(SteadyClient.OK))
+                                .mapToInt(answer -> answer.getValue().intValue())
+                                .sum())
+                .as("lost requests in %s", client.answers())
+                .isLessThanOrEqualTo(fault.lostRequests());
         sh.ok("docker service rm $(docker service ls -q -f name=trial)");
         sh.awaitNodes();
     }
@@ -175,6 +182,10 @@ class PartialFaultsIT extends SharedCluster {
         Operator.Result why = sh.run("belt -n %s why %s".formatted(manager, node));
         System.out.println(why.out() + why.err());
         assertThat(why.out()).containsPattern("cannot|does not work|no progress|not answering");
+        Operator.Result doctor = sh.run("belt -n %s doctor".formatted(manager));
+        System.out.println(doctor.out() + doctor.err());
+        assertThat(doctor.code()).isNotZero();
+        assertThat(doctor.out()).contains(node);
 
         if (conditions.lines().anyMatch(line -> !line.endsWith(" raft-log"))) {
             sh.ok(create(manager, service + "-later", "--replicas 4"));

@@ -48,7 +48,7 @@ class StarvedIT {
                     belt("doctor");
                     noTaskFailed(4, 0, "web");
                     noTaskFailed(2, 2, "shop_api");
-                    noNodeWasDown(nodes);
+                    noNodeOrLeaderWasLost(nodes);
 
                     String leader = leaders().getFirst();
                     String other = MANAGERS.get((MANAGERS.indexOf(leader) + 1) % MANAGERS.size());
@@ -105,7 +105,7 @@ class StarvedIT {
                     assertThat(belt("ssh", "manager1", "--", "cat /run/belt/beltd.pid"))
                             .isEqualTo(beltd);
                     noTaskFailed(1, 1, "web");
-                    noNodeWasDown(nodes);
+                    noNodeOrLeaderWasLost(nodes);
                 });
     }
 
@@ -167,10 +167,11 @@ class StarvedIT {
                 .toList();
     }
 
-    private void noNodeWasDown(List<String> nodes) throws Exception {
+    private void noNodeOrLeaderWasLost(List<String> nodes) throws Exception {
         assertThat(logs(nodes))
-                .contains("became leader")
-                .doesNotContain(" is down: ", "engine is unhealthy");
+                .containsOnlyOnce("became leader")
+                .doesNotContain(" is down: ", "engine is unhealthy")
+                .doesNotContainPattern("this node (cannot|has a) ");
     }
 
     private String logs(List<String> nodes) throws Exception {
