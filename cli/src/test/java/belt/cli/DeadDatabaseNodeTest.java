@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Deployments and rollbacks while the node with a database's volume is down.
-@Tag("full")
+@Tag("slow")
 class DeadDatabaseNodeTest {
     private static final String CLUSTER_FILE =
             "cluster: demo\nprovider: hosted\nmachines: [{name: node1, role: manager}, {name: 'node[2:3]'}]\nproject: .\n";

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// The recovery of volumes with real daemons, elections and commands. Tasks, including the downloads, are fakes.
-@Tag("full")
+@Tag("slow")
 class DeadNodeTest {
     private static final String FILE =
             """

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Key rotation together with the monitor, locked managers, restores and other admins.
-@Tag("full")
+@Tag("slow")
 class KeyRotationTest {
     private static final String ROTATE = "cluster rotate-keys ";
 

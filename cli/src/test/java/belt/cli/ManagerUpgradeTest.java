@@ -19,7 +19,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /// `belt manager upgrade` in a real cluster.
 @ExtendWith(SharedCluster.Resolver.class)
-@Tag("full")
+@Tag("slow")
 class ManagerUpgradeTest {
     private static final Scenario ALL =
             new Scenario(cluster -> {
@@ -113,11 +113,13 @@ class ManagerUpgradeTest {
         shared.use(cluster -> LARGER_LEADER.run(cluster, KILL, new Change("NODE: resize", 1)));
     }
 
+    @Tag("full")
     @TestFactory
     Stream<DynamicTest> allAtEveryStep(SharedCluster shared) throws Throwable {
         return ALL.sweep(shared, KILL);
     }
 
+    @Tag("full")
     @TestFactory
     Stream<DynamicTest> aLargerLeaderAtEveryStep(SharedCluster shared) throws Throwable {
         return LARGER_LEADER.sweep(shared, KILL, CTRL_C);

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /// `belt node replace` in a real cluster.
 @ExtendWith(SharedCluster.Resolver.class)
-@Tag("full")
+@Tag("slow")
 class NodeReplaceTest {
     private static final Scenario WORKER = of(cluster -> cluster.workers().getFirst(), false);
     private static final Scenario LEADER = of(HostedCluster::leader, true);
@@ -48,11 +48,13 @@ class NodeReplaceTest {
         shared.use(cluster -> LEADER.run(cluster, KILL, new Change("POST /swarm/join", 1)));
     }
 
+    @Tag("full")
     @TestFactory
     Stream<DynamicTest> aWorkerAtEveryStep(SharedCluster shared) throws Throwable {
         return WORKER.sweep(shared, KILL, CTRL_C);
     }
 
+    @Tag("full")
     @TestFactory
     Stream<DynamicTest> theLeaderAtEveryStep(SharedCluster shared) throws Throwable {
         return LEADER.sweep(shared, KILL, CTRL_C);

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /// `belt node upgrade` in a real cluster.
 @ExtendWith(SharedCluster.Resolver.class)
-@Tag("full")
+@Tag("slow")
 class NodeUpgradeTest {
     private static final Scenario BELTD =
             new Scenario(cluster -> {
@@ -145,21 +145,25 @@ class NodeUpgradeTest {
         });
     }
 
+    @Tag("full")
     @TestFactory
     Stream<DynamicTest> beltdAtEveryStep(SharedCluster shared) throws Throwable {
         return BELTD.sweep(shared, KILL, CTRL_C);
     }
 
+    @Tag("full")
     @TestFactory
     Stream<DynamicTest> theEngineAtEveryStep(SharedCluster shared) throws Throwable {
         return ENGINE.sweep(shared, KILL, CTRL_C);
     }
 
+    @Tag("full")
     @TestFactory
     Stream<DynamicTest> theSystemAtEveryStep(SharedCluster shared) throws Throwable {
         return SYSTEM.sweep(shared, KILL, CTRL_C);
     }
 
+    @Tag("full")
     @TestFactory
     Stream<DynamicTest> aRebootAtEveryStep(SharedCluster shared) throws Throwable {
         return REBOOT.sweep(shared, KILL, CTRL_C);

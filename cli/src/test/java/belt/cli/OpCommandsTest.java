@@ -19,7 +19,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /// `belt op` in a real cluster. The tests of each operation continue it by `belt op attach`.
 @ExtendWith(SharedCluster.Resolver.class)
-@Tag("full")
+@Tag("slow")
 class OpCommandsTest {
     private static final Change FIRST_UPDATE = new Change("POST /nodes/ID/update", 1);
 

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Rotations complete without a dead worker, which catches up by itself.
-@Tag("full")
+@Tag("slow")
 class ReturningNodeTest {
     private static final String ROTATE = "cluster rotate-keys operator-ca node-ca";
 

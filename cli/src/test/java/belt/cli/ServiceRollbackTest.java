@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Rollbacks of one service of a Compose project, in a cluster in this process.
-@Tag("full")
+@Tag("slow")
 class ServiceRollbackTest {
     private static final String ROLLBACK = "service rollback -d shop_web";
 

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// What the operator sees of a restore beside the running original, and of one after its loss.
-@Tag("full")
+@Tag("slow")
 class TrialRestoreTest {
     @SuppressWarnings("NullAway.Init") // started by each test
     @AutoClose

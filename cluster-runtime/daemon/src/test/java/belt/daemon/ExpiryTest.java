@@ -28,9 +28,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Certificates that expire while nodes are off, and clocks that are wrong.
+@Tag("slow")
 class ExpiryTest {
     @Test
-    @Tag("full")
     void workersReturnUnlessTheyWereRemovedOrHaveAnOldKey() throws IOException {
         try (var aging = new AgingCluster(1, 3)) {
             TestCluster cluster = aging.cluster;
@@ -99,7 +99,6 @@ class ExpiryTest {
     }
 
     @Test
-    @Tag("full")
     void twoOfThreeManagersRecoverAndTheThirdFollowsLater() {
         try (var aging = new AgingCluster(3, 0)) {
             aging.powerOffFor(100);
@@ -112,7 +111,6 @@ class ExpiryTest {
     }
 
     @Test
-    @Tag("full")
     void aLeaderWithAWrongClockStepsDown() {
         try (var aging = new AgingCluster(3, 1)) {
             TestNode wrong = aging.cluster.leader();
@@ -125,7 +123,6 @@ class ExpiryTest {
     }
 
     @Test
-    @Tag("full")
     void certificatesFromTheFutureAreReplacedOnceTheClocksAreCorrected() throws IOException {
         try (var aging = new AgingCluster(3, 1)) {
             aging.mirrorOperatorCa();
@@ -151,7 +148,6 @@ class ExpiryTest {
 
     /// These are the steps of `belt repair` for a manager that the quorum depends on.
     @Test
-    @Tag("full")
     void aRefusedManagerCanBeDemotedAndJoinAgain() throws IOException {
         try (var aging = new AgingCluster(2, 0)) {
             TestCluster cluster = aging.cluster;

@@ -221,7 +221,6 @@ class NodeIdentityTest {
     }
 
     @Test
-    @Tag("full")
     void managersVoteAtTheirNewAddresses() throws IOException {
         TestNode one = copy(first);
         start(one);

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Changes that arrive while a demoted leader transfers its leadership.
-@Tag("full")
+@Tag("slow")
 class PlannedHandoverTest {
     private static final Bytes CONTENT = Bytes.of("x".getBytes(StandardCharsets.UTF_8));
 

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Members that start again, with their state or without their log.
+@Tag("slow")
 class RestartTest {
     @AutoClose private final TestCluster cluster = TestCluster.start(1, 0);
     private final TestNode one = cluster.node("node1");
@@ -48,7 +49,6 @@ class RestartTest {
     }
 
     @Test
-    @Tag("full")
     void aDamagedForeignOrMissingLogIsRebuiltOnceTheOthersHaveALeader(@TempDir Path aside)
             throws Exception {
         TestNode two = cluster.addManager();

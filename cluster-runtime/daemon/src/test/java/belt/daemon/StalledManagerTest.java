@@ -98,7 +98,6 @@ class StalledManagerTest {
     }
 
     @Test
-    @Tag("full")
     void aLeaderWhoseSchedulerHangsGivesUpLeadership() {
         TestNode stalled = cluster.leader();
         try {

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// A disk that fills up: a small file system in memory. Needs root.
 @Timeout(60)
-@Tag("full")
+@Tag("slow")
 class DiskFullIT {
     private static final int ENTRY_BYTES = 200_000;
 

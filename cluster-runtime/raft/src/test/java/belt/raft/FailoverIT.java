@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Three managers in three processes, with the defaults of a daemon, killed with SIGKILL.
 @Timeout(120)
-@Tag("full")
+@Tag("slow")
 class FailoverIT {
     private static final Path CGROUPS = Path.of("/sys/fs/cgroup");
 

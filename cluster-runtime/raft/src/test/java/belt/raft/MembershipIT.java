@@ -84,7 +84,6 @@ class MembershipIT {
     }
 
     @Test
-    @Tag("full")
     void aManagerReturnsWhoseRemovalWasFinishedByTheNextLeader() throws Exception {
         var slow =
                 new RaftSettings.Elections(
@@ -134,7 +133,6 @@ class MembershipIT {
     }
 
     @Test
-    @Tag("full")
     void aJoinerThatDoesNotAnswerHarmsNobody() throws Exception {
         try (TestGroup group = TestGroup.of(2, directory)) {
             TestManager leader = group.leader();

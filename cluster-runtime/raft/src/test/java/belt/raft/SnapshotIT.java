@@ -62,7 +62,6 @@ class SnapshotIT {
     }
 
     @Test
-    @Tag("full")
     void takesASnapshotAfterSoManyBytesToo() throws Exception {
         try (TestGroup group =
                 TestGroup.of(
