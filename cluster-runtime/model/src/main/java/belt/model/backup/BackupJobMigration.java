@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /// Converts the backup jobs of belt 0.2.0 to 0.4.0, whose command is a shell script. The leader stores the result. Clients and nodes also
-/// convert what they receive, because a leader of 0.4.0 does not.
+/// convert what they receive, because a leader of 0.4.0 does not. The saved releases of a stack are converted when they are decoded.
 public final class BackupJobMigration {
     private BackupJobMigration() {}
 

@@ -2,6 +2,7 @@ package belt.model.state;
 
 import belt.model.NetworkSpec;
 import belt.model.ServiceSpec;
+import belt.model.backup.BackupJobMigration;
 import belt.model.setting.RunState;
 import java.util.List;
 import java.util.Map;
@@ -32,8 +33,8 @@ public record Release(
             String dependent, String service, boolean healthy, boolean required) {}
 
     public Release {
-        services = List.copyOf(services);
-        jobs = List.copyOf(jobs);
+        services = services.stream().map(BackupJobMigration::apply).toList();
+        jobs = jobs.stream().map(BackupJobMigration::apply).toList();
         networks = List.copyOf(networks);
         prerequisites = List.copyOf(prerequisites);
         failed = List.copyOf(failed);

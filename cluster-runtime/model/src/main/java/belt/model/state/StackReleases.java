@@ -4,6 +4,7 @@ import belt.model.FileKind;
 import belt.model.ResourceAccess;
 import belt.model.ResourceType;
 import belt.model.ServiceSpec;
+import belt.model.backup.BackupJobMigration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -63,7 +64,7 @@ public record StackReleases(
         currentSaved = currentSaved && !earlier.isEmpty();
         changed = List.copyOf(changed);
         prerequisites = List.copyOf(prerequisites);
-        skippedJobs = List.copyOf(skippedJobs);
+        skippedJobs = skippedJobs.stream().map(BackupJobMigration::apply).toList();
         remembered = List.copyOf(remembered);
     }
 
