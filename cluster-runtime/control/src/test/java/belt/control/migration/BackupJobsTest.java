@@ -13,11 +13,13 @@ import belt.model.ServiceMode;
 import belt.model.ServiceSpec;
 import belt.model.Task;
 import belt.model.backup.BackupPlan;
+import belt.model.schedule.Schedule;
 import belt.model.setting.BackupSettings;
 import belt.model.setting.KeepPolicy;
 import belt.pki.ClusterCa;
 import belt.store.Action;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
@@ -72,7 +74,7 @@ class BackupJobsTest {
     }
 
     private void migrate() {
-        StateMigration.run(cluster.store, cluster.log);
+        StateMigration.run(cluster.store, cluster.log, cluster.clock.instant());
         cluster.settle();
     }
 
@@ -112,6 +114,21 @@ class BackupJobsTest {
         assertThat(stored(id).previousSpec())
                 .isEqualTo(job(BackupSettings.COMMAND, SETTINGS.labels()));
         assertThat(stored(id).jobIteration()).isEqualTo(first.jobIteration());
+    }
+
+    @Test
+    void aRunThatIsDueIsNotDropped() {
+        ServiceId id =
+                cluster.create(
+                        job(FALLBACK, SETTINGS.labels()).withLabel(Schedule.CRON, "0 3 * * *"));
+        Service before = stored(id);
+        Instant due = before.spec().schedule().orElseThrow().after(before.meta().updatedAt());
+
+        StateMigration.run(cluster.store, cluster.log, due);
+        assertThat(stored(id)).isEqualTo(before);
+
+        StateMigration.run(cluster.store, cluster.log, due.minusMillis(1));
+        assertThat(stored(id).spec().command()).isEqualTo(BackupSettings.COMMAND);
     }
 
     @Test
