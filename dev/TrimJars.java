@@ -97,7 +97,7 @@ public final class TrimJars {
             return name.matches(".*/(Linux|Linux-musl|Mac)/(x86_64|arm64)/.*");
         }
         if (name.startsWith("org/sqlite/")) {
-            return name.startsWith("org/sqlite/native/Linux/" + arch + "/");
+            return name.matches("org/sqlite/native/Linux(-Musl)?/" + arch + "/.*");
         }
         return !name.startsWith(UNPACKED) && isFor(name, arch);
     }

@@ -13,8 +13,11 @@ public final class NativeCrypto {
     private NativeCrypto() {}
 
     /// Must run before the process uses any cryptography, because the JDK reads the preferences once.
+    /// Conscrypt has no library for musl, so Alpine keeps the JDK's providers.
     public static void register() {
-        Security.setProperty("jdk.security.provider.preferred", PREFERRED);
-        Security.addProvider(Conscrypt.newProvider());
+        if (Conscrypt.isAvailable()) {
+            Security.setProperty("jdk.security.provider.preferred", PREFERRED);
+            Security.addProvider(Conscrypt.newProvider());
+        }
     }
 }

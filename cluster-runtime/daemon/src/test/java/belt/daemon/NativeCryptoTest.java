@@ -10,14 +10,18 @@ import belt.pki.Member;
 import belt.pki.tls.TlsContexts;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.KeyPairGenerator;
 import java.security.Signature;
+import java.sql.DriverManager;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.FutureTask;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
 import javax.crypto.Cipher;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
@@ -34,27 +38,51 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 @EnabledOnOs(OS.LINUX)
 class NativeCryptoTest {
+    private static final String ARCH = System.getProperty("os.arch").replace("amd64", "x86_64");
+
     /// The library is packaged as in the bundle, and there is no directory to unpack it to.
     @Test
     void replacesOnlyItsThreeAlgorithmsAndTheJdksTlsWorksWithThem(@TempDir Path lib)
             throws Exception {
-        Path jar =
-                Path.of(
-                        Conscrypt.class
-                                .getProtectionDomain()
-                                .getCodeSource()
-                                .getLocation()
-                                .toURI());
-        String arch = System.getProperty("os.arch").replace("amd64", "x86_64");
-        java("../../dev/TrimJars.java", arch, lib.toString(), jar.toString());
+        bundle(Conscrypt.class, lib);
+        register(lib, lib, "Conscrypt", "Conscrypt", "Conscrypt", "SunJCE", "SunJSSE");
+    }
+
+    /// Alpine cannot load Conscrypt's library, and needs SQLite's for musl.
+    @Test
+    void theBundleServesNodesWithoutGlibc(@TempDir Path lib, @TempDir Path empty) throws Exception {
+        bundle(Conscrypt.class, lib);
+        register(lib, empty, "SunEC", "SunEC", "SunJCE", "SunJCE", "SunJSSE");
+
+        Class<?> driver = DriverManager.getDriver("jdbc:sqlite:").getClass();
+        try (var sqlite = new ZipFile(bundle(driver, lib).toFile())) {
+            assertThat(sqlite.stream().map(ZipEntry::getName).filter(name -> name.endsWith(".so")))
+                    .containsExactlyInAnyOrder(
+                            "org/sqlite/native/Linux/" + ARCH + "/libsqlitejdbc.so",
+                            "org/sqlite/native/Linux-Musl/" + ARCH + "/libsqlitejdbc.so");
+        }
+    }
+
+    private static Path jarOf(Class<?> type) throws URISyntaxException {
+        return Path.of(type.getProtectionDomain().getCodeSource().getLocation().toURI());
+    }
+
+    private static Path bundle(Class<?> type, Path lib) throws Exception {
+        java("../../dev/TrimJars.java", ARCH, lib.toString(), jarOf(type).toString());
+        return lib.resolve(jarOf(type).getFileName());
+    }
+
+    private static void register(Path lib, Path libraries, String... providers) throws Exception {
+        Path jar = jarOf(Conscrypt.class);
         java(
                 "--enable-native-access=ALL-UNNAMED",
-                "-Djava.library.path=" + lib,
+                "-Djava.library.path=" + libraries,
                 "-Dorg.conscrypt.native.workdir=/dev/null",
                 "-cp",
                 System.getProperty("java.class.path")
                         .replace(jar.toString(), lib.resolve(jar.getFileName()).toString()),
-                Registered.class.getName());
+                Registered.class.getName(),
+                String.join(",", providers));
     }
 
     private static void java(String... arguments) throws IOException, InterruptedException {
@@ -83,7 +111,7 @@ class NativeCryptoTest {
                                             .getName(),
                                     Cipher.getInstance("AES/GCM/NoPadding").getProvider().getName(),
                                     SSLContext.getInstance("TLS").getProvider().getName()))
-                    .containsExactly("Conscrypt", "Conscrypt", "Conscrypt", "SunJCE", "SunJSSE");
+                    .containsExactly(args[0].split(","));
 
             var ca = ClusterCa.create(InstantSource.system());
             var request = CertificateRequest.create();
