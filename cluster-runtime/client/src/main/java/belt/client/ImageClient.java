@@ -77,7 +77,7 @@ public final class ImageClient {
         return new BuilderInfo(info.text("Engine"), info.text("Buildx"));
     }
 
-    /// Builds an image on this node, uploading only the files that it lacks.  The node keeps the image.
+    /// Builds an image on this node, uploading only the files that it lacks. The node keeps the image.
     ///
     /// @param digests those of all files of the contexts
     /// @param request gives the {@link BuildStream} with the files of some digests attached
@@ -200,7 +200,14 @@ public final class ImageClient {
 
     /// On a manager: lets a node fetch a cluster image for work that is no task, such as a build.
     public void lend(String nodeId, String digest) {
-        api.post("/belt/v1/images/lend?node=" + word(nodeId) + "&digest=" + word(digest));
+        try {
+            api.post("/belt/v1/images/lend?node=" + word(nodeId) + "&digest=" + word(digest));
+        } catch (BeltException.NotFound e) {
+            // A manager of 0.4.0 lacks the route, and lets every node fetch every image.
+            if (e.code() != ClientProblem.NOT_UNDERSTOOD) {
+                throw e;
+            }
+        }
     }
 
     /// Removes a name of an image on this manager only.

@@ -34,6 +34,17 @@ class NewerManagerTest {
     }
 
     @Test
+    void needNotLendImagesIfTheyLackTheRoute() throws Exception {
+        try (ScriptedNode node =
+                        ScriptedNode.start(
+                                folder, _ -> Answer.of(404, "{\"message\":\"page not found\"}"));
+                ClusterClient client = node.client()) {
+            client.images().lend("n1", "d1");
+            assertThat(node.requests()).last().asString().contains("/images/lend?node=n1");
+        }
+    }
+
+    @Test
     void getBackWhatOnlyTheyKnow() throws Exception {
         String spec =
                 "\"Role\":\"worker\",\"Zones\":[{\"A\":1.5,\"B\":null}],\"Big\":18446744073709551615";
