@@ -42,6 +42,7 @@ public record VolumeSurvey(Map<String, NodeVolumes> answers, List<NodeSummary> d
     ///
     /// @param purpose completes the sentence "cannot …"
     /// @throws BeltException.Unreachable if a node stays silent until the command's timeout, without being declared down
+    /// @throws BeltException.Refused if an outdated node is silent, because it may never answer
     public static VolumeSurvey of(
             ClusterClient manager, List<NodeSummary> nodes, String purpose, Reporter out)
             throws InterruptedException {
@@ -78,6 +79,7 @@ public record VolumeSurvey(Map<String, NodeVolumes> answers, List<NodeSummary> d
                     .forEach(batch -> answers.putAll(manager.volumes().survey(batch, number)));
             List<NodeSummary> silent =
                     asked.stream().filter(node -> !answers.containsKey(node.id())).toList();
+            OutdatedNodes.requireNone(MachineNodes.withoutMachines(silent));
             if (!silent.isEmpty() && grace.passed()) {
                 silent = withoutHarmless(silent, manager.volumes().reported(), harmless, out);
             }
