@@ -33,7 +33,7 @@ public sealed interface JoinMessage extends Message {
     /// @param availability the desired availability
     /// @param former the certificate that it had in this cluster before it left, for the same key; empty if it had none
     /// @param description what the first {@link Hello} is going to report, except for the certificate: the leader then
-    ///     stores the node once and not twice; null from older nodes
+    ///     stores the node once and not twice; null from outdated nodes
     record JoinRequest(
             int oldest,
             int newest,

@@ -32,7 +32,7 @@ public sealed interface LogMessage extends Message {
     record LogUnsubscribe(long subscription) implements LogMessage {}
 
     /// ↓ Flow control: the node pauses when the total {@link LogChunk#cost} of the subscription reaches `limit`.
-    /// A subscription has no limit until its first window arrives, because older leaders send none.
+    /// A subscription has no limit until its first window arrives.
     record LogWindow(long subscription, long limit) implements LogMessage {}
 
     /// ↑ A piece of a task's log.

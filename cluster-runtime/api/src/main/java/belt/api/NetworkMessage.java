@@ -254,7 +254,7 @@ public sealed interface NetworkMessage extends Message {
     }
 
     /// @param port the UDP port of the cluster's VXLAN traffic
-    /// @param mtu the size of the largest packet that passes between any two nodes; 0 from older leaders
+    /// @param mtu the size of the largest packet that passes between any two nodes
     /// @param tunneled whether some nodes of the cluster need a tunnel between them
     /// @param partial whether nodes are told of only some tasks of its large services, and ask for others
     /// @param onDemand whether the node receives only the services that it has subscribed to
@@ -405,7 +405,7 @@ public sealed interface NetworkMessage extends Message {
     /// @param target the port at the service's endpoints on the ingress network
     /// @param hidesClient whether tasks see the node's address in place of the client's
     /// @param others tasks that are not on the ingress network: processes on the network of their node, and tasks of
-    ///     older nodes
+    ///     outdated nodes
     /// @param onDemand whether the node must subscribe to the service when a client first connects to the port
     /// @param proxy whether it belongs to the reverse proxy
     record MeshPort(

@@ -65,8 +65,8 @@ public sealed interface SessionMessage extends Message {
 
     /// ↑ First message of a session: what the node is, and all tasks it knows.
     ///
-    /// @param instance random for each run of beltd; empty from older versions
-    /// @param number counts the greetings of that run from 1; 0 from older versions
+    /// @param instance random for each run of beltd; empty from outdated nodes
+    /// @param number counts the greetings of that run from 1; 0 from outdated nodes
     record Hello(
             int oldest,
             int newest,

@@ -13,7 +13,7 @@ final class ApiFailure {
     private static final String OUT_OF_SEQUENCE = "update out of sequence";
 
     /// Managers without a reachable leader return this text with 500 (swarm-semantics §6.2), or in gRPC's form with
-    /// 503, which nodes that are not managers return too. Nodes of older versions return 500 in both cases. One that loses
+    /// 503, which nodes that are not managers return too. One that loses
     /// the leadership while it stores a change says that the outcome is unknown.
     private static final List<String> NO_LEADER =
             List.of(

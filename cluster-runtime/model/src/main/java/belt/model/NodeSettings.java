@@ -10,7 +10,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// A node's operations, applied engine options and labels. They are encoded as labels, like {@link ServiceSettings}, so an upgrade can
-/// record its progress on older managers. This class is the only place that knows the encoding.
+/// record its progress on managers of the previous release. This class is the only place that knows the encoding.
 public final class NodeSettings implements MapEncoded {
     private static final String UPGRADING = "belt.upgrading";
     private static final String EVACUATED = "belt.evacuated";

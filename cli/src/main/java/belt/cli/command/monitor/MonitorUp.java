@@ -58,7 +58,6 @@ final class MonitorUp implements Command {
                         : MonitorStack.Database.PROMETHEUS;
         StackSpec wanted = monitor.spec(database, node.name(), call.get(port));
         StackPlan plan = monitor.plan(wanted);
-        if (database == MonitorStack.Database.PROMETHEUS) {}
         return new MonitorChange(
                         plan,
                         monitor.pushWith(database),

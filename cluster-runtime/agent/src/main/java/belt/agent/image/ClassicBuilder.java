@@ -59,7 +59,7 @@ record ClassicBuilder(EngineImages engine, ImageOrigins origins) {
         if (!features.isEmpty()) {
             throw new BeltException.InvalidInput(
                     NodeImageProblem.BAD_CONTEXT,
-                    "this Dockerfile needs BuildKit:  " + String.join("; ", features));
+                    "this Dockerfile needs BuildKit: " + String.join("; ", features));
         }
     }
 

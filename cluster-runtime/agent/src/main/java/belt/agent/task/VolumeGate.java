@@ -192,8 +192,7 @@ final class VolumeGate {
             boolean sameSlot = other.slotName().equals(work.slotName());
             if (writesAny(other, request.claimed())) {
                 if (sameSlot && other.task().specVersion() < work.task().specVersion()) {
-                    runner.shutDown(); // in a start-first update, an older leader waits for the
-                    // new task
+                    runner.shutDown(); // a start-first update would wait for the new task
                 }
                 if (sameSlot
                         || (runner.isStopping()

@@ -134,7 +134,7 @@ public final class SessionGate {
 
     private void refuse(NodeLink link, SessionMessage.Hello hello, String code) {
         // The greeting may be a late one from a process that has ended. A real clone greets again
-        // as one, unless it is too old.
+        // as one, unless it is outdated.
         if (hello.origin() != Origin.ORIGINAL || hello.instance().isEmpty()) {
             refused.accept(link.nodeId(), link.remoteAddress());
         }

@@ -15,7 +15,7 @@ final class SessionHistory {
     /// Limits what removed nodes leave behind.
     private static final int MAX_NODES = 20_000;
 
-    /// @param instance identifies a run of beltd; empty for older versions
+    /// @param instance identifies a run of beltd; empty for outdated nodes
     record Greeting(String instance, long number) {}
 
     /// @param runs the latest first

@@ -81,7 +81,7 @@ record JobRules(View view, TaskIndex tasks, Instant now, Consumer<Condition> fou
                 view.find(BackupStatus.KIND, volume)
                         .filter(each -> each.repository().equals(settings.repository()))
                         .orElse(BackupStatus.initial(settings.repository()));
-        // Older nodes store no status.
+        // Outdated nodes store no status.
         Instant lastGood =
                 Optional.ofNullable(status.lastGood())
                         .map(VolumeSnapshot::time)

@@ -38,7 +38,7 @@ final class ProxySpec {
     /// The label of its tasks: the thumbprint with which they answer challenges.
     static final String THUMBPRINT = ProxyLabels.PART + ".thumbprint";
 
-    /// Only applies on older nodes, which ignore {@link ProxyLabels#LINGERS}.
+    /// Only applies on outdated nodes, which may ignore {@link ProxyLabels#LINGERS}.
     private static final Duration GRACE = Duration.ofMinutes(5);
 
     private static final String SCRIPT =

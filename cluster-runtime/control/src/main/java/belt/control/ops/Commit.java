@@ -64,7 +64,7 @@ final class Commit {
         }
     }
 
-    /// The same with a record of what is changed, if somebody asked for it .
+    /// The same with a record of what is changed, if somebody asked for it.
     private List<Action> withHistory(List<Action> actions) {
         Optional<ChangeAuthor> author = ChangeAuthor.current();
         if (store == null || author.isEmpty()) {

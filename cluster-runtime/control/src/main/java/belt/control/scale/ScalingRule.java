@@ -164,7 +164,7 @@ final class ScalingRule {
         return usage.tasks() < replicas
                 ? "; tasks are not counted until they have run for "
                         + Durations.text(scale.upAfter())
-                        + ", or if their node reports no usage "
+                        + ", or if their node reports no usage"
                 : "";
     }
 }

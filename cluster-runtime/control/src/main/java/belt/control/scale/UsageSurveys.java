@@ -60,7 +60,7 @@ public final class UsageSurveys {
         }
     }
 
-    /// Measures, and waits for the answers. Tasks of nodes that do not answer, such as older ones, are missing.
+    /// Measures, and waits for the answers. Tasks of nodes that do not answer are missing.
     public List<Usage> measure(Collection<ServiceId> services, Duration window, boolean byTask)
             throws InterruptedException {
         Survey survey = begin(services, window, Duration.ZERO, byTask);

@@ -11,7 +11,7 @@ public final class BackendChecks {
     /// The missing `Host` header distinguishes it from a {@link ProbeRequest}.
     public static final String REQUEST = "GET /;csv HTTP/1.0\r\n\r\n";
 
-    /// A check of a closed port, which only an HAProxy without Lua runs. Older nodes report it too, and older leaders ignore it.
+    /// A check of a closed port, which only an HAProxy without Lua runs.
     public static final NodeWarning.Backend NO_LUA =
             new NodeWarning.Backend(new ServiceId("nolua"), 82, false);
 

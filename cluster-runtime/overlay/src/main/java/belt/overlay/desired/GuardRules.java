@@ -117,7 +117,7 @@ public record GuardRules(
                                 elements(uplinks.stream().map(name -> '"' + name + '"').toList()));
     }
 
-    /// An older node may have a host name in place of an address.
+    /// An outdated node may have a host name in place of an address.
     private List<String> members(String family) {
         return members.stream()
                 .filter(each -> Cidr.find(each).isPresent())

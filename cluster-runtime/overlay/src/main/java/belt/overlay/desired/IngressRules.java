@@ -55,7 +55,7 @@ record IngressRules(NetworkTable table, Host host, NetworkDelivery ingress) {
                 ct state new ct mark set ether saddr map @entry
                 ct direction reply ct mark != 0 meta mark set ct mark\
                 """);
-        // an older node routes anything here, so the task's own node checks the port; only
+        // another node could route anything here, so the task's own node checks the port; only
         // connections from other nodes have a mark
         entries.put(
                 chain(family + " apart"),

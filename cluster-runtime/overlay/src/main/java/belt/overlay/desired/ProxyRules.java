@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 /// Lets a proxy's own node choose the process that gets a visitor. Another node may know only a replaced proxy, because its beltd is
 /// stopped, but that address still leads to the right node.
 ///
-/// The address may belong to another task by then, so the sender tags the packet that opens the connection. Older nodes ignore the tag.
+/// The address may belong to another task by then, so the sender tags the packet that opens the connection.
 ///
 /// A node without a proxy drops such packets. The sender's kernel avoids proxies that do not answer, so it needs no beltd to fail over.
 record ProxyRules(NetworkTable table, Host host, NetworkDelivery ingress) {

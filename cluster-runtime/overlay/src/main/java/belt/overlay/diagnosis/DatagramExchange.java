@@ -45,7 +45,7 @@ record DatagramExchange(long run, int self, List<Integer> sizes) {
     /// or later than this node.
     ///
     /// @param largest content, in bytes
-    /// @param numbers of the numbered datagrams; an older peer sends none
+    /// @param numbers of the numbered datagrams
     record Received(int largest, NavigableSet<Integer> numbers) {
         int sent() {
             return numbers.isEmpty() ? 0 : numbers.last() - numbers.first() + 1;
@@ -124,10 +124,7 @@ record DatagramExchange(long run, int self, List<Integer> sizes) {
             return false;
         }
         ByteBuffer content = ByteBuffer.wrap(packet.getData(), 0, packet.getLength());
-        // an older peer's smallest datagram has no number
-        if (packet.getLength() >= HEADER - Integer.BYTES
-                && content.getInt() == MARK
-                && content.getLong() == run) {
+        if (packet.getLength() >= HEADER && content.getInt() == MARK && content.getLong() == run) {
             Received all =
                     received.merge(
                             content.getInt(),
@@ -136,7 +133,7 @@ record DatagramExchange(long run, int self, List<Integer> sizes) {
                                     new Received(
                                             Math.max(known.largest(), next.largest()),
                                             known.numbers()));
-            int number = content.remaining() < Integer.BYTES ? 0 : content.getInt();
+            int number = content.getInt();
             if (number > 0) {
                 all.numbers().add(number);
             }

@@ -184,7 +184,7 @@ public final class NodeQueries {
                 .collect(Collectors.toSet());
     }
 
-    /// The version of a machine's beltd; empty if it did not respond .
+    /// The version of a machine's beltd; empty if it did not respond.
     public String version(String machine) {
         return versions.getOrDefault(machine, "");
     }

@@ -27,7 +27,7 @@ public final class MonitorCertificate {
         this.operators = registry.manager().operators();
     }
 
-    /// Issues a certificate unless the folder has a usable one .
+    /// Issues a certificate unless the folder has a usable one.
     public void ensure() {
         List<OperatorSummary> listed = operators.list();
         if (registry.read(CERTIFICATE).filter(stored -> isUsable(stored, listed)).isPresent()) {

@@ -130,7 +130,7 @@ public final class ImageInspector {
                 if (attempt.pull()) {
                     reasons.add(String.valueOf(e.getMessage()));
                 } else if (!request.volumes() && !(e instanceof BeltException.OperationFailed)) {
-                    return List.of(); // An unreachable or older node may have the image.
+                    return List.of(); // An unreachable node may have the image.
                 }
             }
         }

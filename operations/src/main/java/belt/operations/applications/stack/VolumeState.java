@@ -112,7 +112,7 @@ public record VolumeState(
                 reported);
     }
 
-    /// Reports lag behind tasks, and older nodes send none.
+    /// Reports lag behind tasks.
     private static void addRunning(
             TaskSamples tasks, ServiceSummary service, Map<String, Set<String>> copies) {
         for (TaskGroup group : tasks.groups(service)) {

@@ -47,7 +47,7 @@ record Known(
         return machine.name();
     }
 
-    /// Whether frames can be sent to it: an older beltd may advertise a host name.
+    /// Whether frames can be sent to it: an outdated beltd may advertise a host name.
     boolean hasAddress() {
         return Cidr.find(facts.dataPath()).isPresent();
     }

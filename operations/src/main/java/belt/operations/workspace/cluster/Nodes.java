@@ -38,7 +38,7 @@ public final class Nodes {
         return provider.equals("generic");
     }
 
-    /// Whether no operator has issued an API certificate for a node. It may have one from the leader, unless its beltd is older or its setup
+    /// Whether no operator has issued an API certificate for a node. It may have one from the leader, unless its setup
     /// is unfinished. A folder that has no node's certificate, such as another operator's, knows nothing of them.
     public static boolean lacksCertificate(ClusterState cluster, Machine machine) {
         Path certificate = cluster.serverCertificate(machine.name());

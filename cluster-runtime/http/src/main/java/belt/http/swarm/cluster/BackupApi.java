@@ -42,7 +42,6 @@ public final class BackupApi {
                             exchange.send(200, TYPE, bytes.toByteArray());
                         }))
                 .on("POST", "/belt/v1/restore", (exchange, _) -> restore(exchange, false))
-                // A separate route: an older daemon would ignore a parameter and run the jobs.
                 .on("POST", TRIAL, (exchange, _) -> restore(exchange, true))
                 .on(Permission.READ, "GET", TRIAL, gate.onLeader(BackupApi::inspectTrial))
                 .on(

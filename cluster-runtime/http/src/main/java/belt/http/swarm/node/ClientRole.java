@@ -11,7 +11,7 @@ import java.util.Optional;
 
 /// A client's role on the leader, for checks that depend on the object of a request and not only on its route.
 public record ClientRole(Permission granted) {
-    /// Older managers forward only the serial number of the client's certificate, so its recorded role counts too.
+    /// The role that is recorded for the client's certificate limits the one that a manager forwards.
     public static ClientRole of(Exchange exchange, Store store) {
         Permission sent = ClientRights.role(exchange);
         String serial = ClientRights.forwarded(exchange);

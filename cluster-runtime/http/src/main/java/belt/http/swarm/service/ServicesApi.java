@@ -301,7 +301,7 @@ public final class ServicesApi {
         exchange.empty(200);
     }
 
-    /// A node with an older daemon does not know trials, and would prune the original cluster's repository.
+    /// A backup would write to the original cluster's repository, and prune it.
     private static void refuseBackupInTrial(
             LocalNode.Standing.Leading cluster, Service service, ServiceSpec spec) {
         boolean startsRun =
