@@ -58,7 +58,6 @@ class StreamConnectorTest {
 
     @AfterEach
     void close() {
-        client.close();
         loops.close();
     }
 

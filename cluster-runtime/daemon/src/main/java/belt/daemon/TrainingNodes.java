@@ -56,7 +56,6 @@ final class TrainingNodes implements AutoCloseable {
 
     @Override
     public void close() {
-        client.close();
         loops.close();
     }
 

@@ -60,9 +60,8 @@ class JoiningTest {
         var token = JoinToken.create(ca.rootPem(), new SecureRandom());
         var request = new Joining.Request(token.text(), "node2", "127.0.0.2", Availability.ACTIVE);
         try (var loops = EventLoops.start(1);
-                var client = new StreamClient(loops, StreamLimits.Buffers.DEFAULT);
                 var server = StreamServer.bind(loops, settings(), new Manager())) {
-            var joining = new Joining(client, CLOCK);
+            var joining = new Joining(new StreamClient(loops, StreamLimits.Buffers.DEFAULT), CLOCK);
             List<String> managers = List.of("127.0.0.1:" + server.port());
             assertThatThrownBy(() -> joining.join(managers, request))
                     .hasMessageContaining("leadership was lost");

@@ -51,8 +51,8 @@ class LostRightsTest {
     @Test
     void aDemotedManagerLosesTheApiAndRaftAndARemovedNodeTheImages() throws Exception {
         try (var aging = new AgingCluster(2, 1);
-                var loops = EventLoops.start(1);
-                var client = new StreamClient(loops, StreamLimits.Buffers.DEFAULT)) {
+                var loops = EventLoops.start(1)) {
+            var client = new StreamClient(loops, StreamLimits.Buffers.DEFAULT);
             TestCluster cluster = aging.cluster;
             TestNode leader = cluster.node("node1");
             TestNode former = cluster.node("node2");

@@ -173,8 +173,8 @@ class WorkerIsolationTest {
         var token = new TokenCheck(JoinToken.parse(stored.workerToken()), clock);
         var asWorker = new Received();
         var asStranger = new Received();
-        try (EventLoops loops = EventLoops.start(1);
-                var client = new StreamClient(loops, StreamLimits.Buffers.DEFAULT)) {
+        try (EventLoops loops = EventLoops.start(1)) {
+            var client = new StreamClient(loops, StreamLimits.Buffers.DEFAULT);
             var member = client.connect(DialOptions.member(address, () -> worker, clock), asWorker);
             var stranger = client.connect(DialOptions.joining(address, token), asStranger);
             var hello = new SessionMessage.Hello(1, 1, description, two.address(), List.of());

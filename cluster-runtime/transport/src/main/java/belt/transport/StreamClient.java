@@ -19,7 +19,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /// Opens streams to managers. One client serves any number of streams and identities.
-public final class StreamClient implements AutoCloseable {
+public final class StreamClient {
     private static final long KEPT_SECONDS = 10;
 
     private final EventLoops loops;
@@ -177,8 +177,4 @@ public final class StreamClient implements AutoCloseable {
     private static int millis(Duration time) {
         return Math.clamp(time.toMillis(), 1, Integer.MAX_VALUE);
     }
-
-    /// Frees the TLS context. Open streams continue until their event loops end.
-    @Override
-    public void close() {}
 }

@@ -20,7 +20,6 @@ final class Wire implements AutoCloseable {
 
     Wire() {
         this.client = new StreamClient(loops, StreamLimits.Buffers.DEFAULT);
-        open.push(client::close);
     }
 
     static InetSocketAddress anyPort() {

@@ -355,7 +355,6 @@ final class SimulatedNodes implements AutoCloseable {
     public void close() {
         agents.forEach(Agent::close);
         timer.close();
-        client.close();
         loops.close();
     }
 }

@@ -226,6 +226,5 @@ public final class ClusterNode implements AutoCloseable {
         try (var _ = membership.lockUninterruptibly()) {
             nodeRoles.stop();
         }
-        nodeRoles.close();
     }
 }

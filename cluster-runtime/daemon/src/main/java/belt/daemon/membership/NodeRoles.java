@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
 
 /// A node's roles: every node is a worker, managers have the manager role too. Callers that start and stop roles must
 /// do so one at a time; reads are allowed from any thread.
-public final class NodeRoles implements AutoCloseable {
+public final class NodeRoles {
     /// Creates the worker role; implemented by the node.
     public interface WorkerStart
             extends BiFunction<StreamClient, List<ManagerAddress>, WorkerRole> {}
@@ -243,10 +243,5 @@ public final class NodeRoles implements AutoCloseable {
     public void stop() {
         stopWorker();
         stopManager();
-    }
-
-    @Override
-    public void close() {
-        client.close();
     }
 }

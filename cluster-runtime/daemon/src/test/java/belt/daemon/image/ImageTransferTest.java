@@ -147,8 +147,8 @@ class ImageTransferTest {
     @Test
     void aClientWithoutACertificateIsTurnedAway() throws Exception {
         try (var cluster = cluster(1, 1);
-                var loops = EventLoops.start(1);
-                var client = new StreamClient(loops, StreamLimits.Buffers.DEFAULT)) {
+                var loops = EventLoops.start(1)) {
+            var client = new StreamClient(loops, StreamLimits.Buffers.DEFAULT);
             onManagerAndWorker(cluster);
             TestNode worker = cluster.node("node2");
             var anonymous =
