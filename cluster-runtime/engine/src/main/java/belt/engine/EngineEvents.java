@@ -89,13 +89,7 @@ public final class EngineEvents implements AutoCloseable {
             if (line.isBlank()) {
                 continue;
             }
-            JsonObject event = JsonObject.parse(line);
-            JsonObject actor = event.object("Actor");
-            listener.event(
-                    new EngineEvent(
-                            actor.text("ID"),
-                            event.text("Action"),
-                            Integer.parseInt(actor.textOr("0", "Attributes", "exitCode"))));
+            listener.event(EngineReplies.event(JsonObject.parse(line)));
         }
     }
 

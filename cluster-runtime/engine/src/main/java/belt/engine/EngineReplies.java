@@ -111,6 +111,15 @@ final class EngineReplies {
                         .toList());
     }
 
+    /// The attributes include the container's labels, so `exitCode` can be any text.
+    static EngineEvent event(JsonObject json) {
+        String code = json.text("Actor", "Attributes", "exitCode");
+        return new EngineEvent(
+                json.text("Actor", "ID"),
+                json.text("Action"),
+                code.matches("-?[0-9]{1,9}") ? Integer.parseInt(code) : 0);
+    }
+
     private static String lastCheck(List<JsonObject> log) {
         return log.isEmpty() ? "" : log.getLast().text("Output");
     }

@@ -23,4 +23,17 @@ class EngineRepliesTest {
                 .containsExactly(
                         new GenericResource("SSD", "", 3), new GenericResource("GPU", "UUID1", 0));
     }
+
+    @Test
+    void aLabelNamedExitCodeDoesNotBreakAnEvent() throws Exception {
+        String event =
+                """
+                {"Action":"die","Actor":{"ID":"c1","Attributes":{"exitCode":"%s"}}}
+                """;
+
+        assertThat(EngineReplies.event(JsonObject.parse(event.formatted("137"))))
+                .isEqualTo(new EngineEvent("c1", "die", 137));
+        assertThat(EngineReplies.event(JsonObject.parse(event.formatted("ignored"))))
+                .isEqualTo(new EngineEvent("c1", "die", 0));
+    }
 }
