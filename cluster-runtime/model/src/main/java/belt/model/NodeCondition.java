@@ -79,10 +79,16 @@ public record NodeCondition(Kind kind, String cause, Instant since) {
     }
 
     public NodeCondition {
-        cause = cause.strip().lines().findFirst().orElse("").replaceAll("\\p{Cntrl}", " ");
-        if (cause.length() > MAX_CAUSE) {
-            cause = cause.substring(0, MAX_CAUSE - 1) + "…";
-        }
+        cause = shorten(cause);
+    }
+
+    /// The first line, without its middle if it is long: the engine's errors end with the reason.
+    public static String shorten(String cause) {
+        String line = cause.strip().lines().findFirst().orElse("").replaceAll("\\p{Cntrl}", " ");
+        int half = MAX_CAUSE / 2;
+        return line.length() <= MAX_CAUSE
+                ? line
+                : line.substring(0, half - 1) + "…" + line.substring(line.length() - half);
     }
 
     /// Continues a sentence that begins with the node's name.

@@ -4,6 +4,7 @@ import belt.client.NodeQuery;
 import belt.client.WorkReport;
 import belt.core.BeltException;
 import belt.core.Outcome;
+import belt.model.MinimumVersion;
 import belt.model.NodeCondition;
 import belt.model.health.Impairment;
 import belt.operations.access.api.NodeQueries;
@@ -30,8 +31,6 @@ record WorkCheck(
 
     /// Shorter than the time that the leader grants to a relayed query.
     private static final Duration WINDOW = Duration.ofSeconds(5);
-
-    private static final int MAX_DETAIL = 300;
 
     /// @param timeout for a container
     static WorkCheck run(NodeQueries queries, Set<String> nodes, Duration timeout)
@@ -90,6 +89,15 @@ record WorkCheck(
             all.add(Finding.of(Cause.of(each.kind()), each.nodes(), each.text()));
         }
         for (Known node : known) {
+            String version = node.info().version();
+            if (isOutdated(failures.get(node.name())) && MinimumVersion.isAbove(version)) {
+                all.add(
+                        Finding.of(
+                                Cause.NODE_OUTDATED,
+                                List.of(node.name()),
+                                "%s: %s is older than %s"
+                                        .formatted(node.name(), version, MinimumVersion.TEXT)));
+            }
             if (failures.containsKey(node.name()) && !node.facts().engineProblem().isEmpty()) {
                 all.add(
                         Finding.of(
@@ -102,11 +110,10 @@ record WorkCheck(
     }
 
     private String describe(WorkReport report) {
-        String line = report.detail().lines().findFirst().orElse("");
-        if (report.pending()) {
-            return "the engine is still " + line + " after " + waited.toSeconds() + " s";
-        }
-        return line.length() > MAX_DETAIL ? line.substring(0, MAX_DETAIL) + "…" : line;
+        String line = NodeCondition.shorten(report.detail());
+        return report.pending()
+                ? "the engine is still " + line + " after " + waited.toSeconds() + " s"
+                : line;
     }
 
     /// Whether a finding only says that checks failed on nodes that have named the reason.

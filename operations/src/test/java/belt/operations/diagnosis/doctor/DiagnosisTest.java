@@ -373,6 +373,16 @@ class DiagnosisTest {
     }
 
     @Test
+    void aLongErrorOfTheEngineKeepsItsReason() {
+        String error = "starting failed: " + "/a-long-path".repeat(40) + ": exit status 1";
+        assertThat(findings(new Answers(1), Map.of("node1", report("failed", error))))
+                .singleElement()
+                .extracting(Finding::evidence)
+                .asString()
+                .contains("starting failed: ", "…", ": exit status 1");
+    }
+
+    @Test
     void olderNodesAreOneLineAndNoGap() {
         var old = new BeltException.NotFound(Cause.NO_TARGET, "page not found");
         var check =
