@@ -182,7 +182,7 @@ class PartialFaultsIT extends SharedCluster {
         Operator.Result why = sh.run("belt -n %s why %s".formatted(manager, node));
         System.out.println(why.out() + why.err());
         assertThat(why.out()).containsPattern("cannot|does not work|no progress|not answering");
-        Operator.Result doctor = sh.run("belt -n %s doctor".formatted(manager));
+        Operator.Result doctor = sh.run("belt doctor");
         System.out.println(doctor.out() + doctor.err());
         assertThat(doctor.code()).isNotZero();
         assertThat(doctor.out()).contains(node);
