@@ -126,4 +126,15 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <id>ci</id>
+      <activation><property><name>belt.ci</name></property></activation>
+      <properties>
+        <!-- the slow tests mostly wait for their clusters -->
+        <forkCount>3</forkCount>
+      </properties>
+    </profile>
+  </profiles>
 </project>

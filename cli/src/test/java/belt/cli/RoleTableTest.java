@@ -39,6 +39,8 @@ class RoleTableTest {
                     "compose pull",
                     "compose run",
                     "compose top",
+                    "image pull",
+                    "image push",
                     "account add");
 
     /// These replace the lines of {@link CommandLines} that do not fit this cluster, or do not wait for their tasks.

@@ -147,6 +147,7 @@ class FailoverIT {
     }
 
     @Test
+    @Tag("full")
     @Timeout(240)
     void starvedManagersReplaceAKilledLeaderWithinAMinute() throws Exception {
         Assumptions.assumeTrue(

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(180)
-@Tag("slow")
+@Tag("full")
 class StalledLeaderIT {
     @TempDir Path directory;
 
