@@ -333,14 +333,14 @@ class RegistryDeploymentTest {
         Files.writeString(
                 folder.resolve("compose.yaml"),
                 "services: {web: {image: registry.test/web, build: {dockerfile_inline: FROM scratch}}}");
-        // This cluster cannot build, so it refuses every plan with a build.
+        // This cluster has no engine, so every plan with a build fails.
         run.env.put("BELT_NO_BUILD", "1"); // meant for the launcher
-        belt(10, "compose up --dry-run");
+        belt(7, "compose up --dry-run");
         belt(0, "compose up --dry-run --no-build");
         belt(0, "compose pull");
         belt(0, "compose up -d");
         assertThat(web().spec().image())
                 .isEqualTo("registry.test/web:latest@sha256:" + "1".repeat(64));
-        belt(10, "compose up --dry-run --build");
+        belt(7, "compose up --dry-run --build");
     }
 }
