@@ -12,7 +12,7 @@ import java.util.TreeMap;
 /// scripts would. The object's lock guards the fields that are not volatile.
 public final class Host {
     /// A version of beltd that ends as soon as it is started.
-    public static final String BROKEN_VERSION = "99.0.0";
+    public static final String BROKEN_VERSION = "0.9.9";
 
     /// The host's beltd.
     interface Daemon {
