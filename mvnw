@@ -1,5 +1,5 @@
 #!/bin/sh
-# Runs Maven with a JDK 25 or later, both found on this machine. Downloads nothing itself.
+# Runs Maven 3.10 with JDK 25, or later ones, both found on this machine. Downloads nothing itself.
 set -eu
 
 root=${0%/*}
@@ -14,13 +14,8 @@ export JAVA_HOME
 LC_ALL=C.UTF-8
 export LC_ALL
 
-mvn=$(command -v mvn || true)
-[ -n "$mvn" ] || { [ -x /usr/share/maven/bin/mvn ] && mvn=/usr/share/maven/bin/mvn; } || true
-if [ -z "$mvn" ]; then
-    echo "mvnw: Maven is missing" >&2
-    echo "try:  sudo apt-get install maven" >&2
-    exit 1
-fi
+find_maven || { say_no_maven mvnw; exit 1; }
+mvn=$maven/bin/mvn
 
 quick= tests= named= whole=1
 for word; do

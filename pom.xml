@@ -67,41 +67,43 @@
     <spotless.check.skip>true</spotless.check.skip>
     <belt.coverage.agent/>
 
-    <version.archunit>1.5.0</version.archunit>
-    <version.assertj>3.27.6</version.assertj>
+    <version.archunit>1.5.1</version.archunit>
+    <version.assertj>3.27.7</version.assertj>
     <version.acme4j>4.0.0</version.acme4j>
-    <version.aws>2.59.7</version.aws>
+    <version.aws>2.61.10</version.aws>
     <version.bouncycastle>1.87</version.bouncycastle>
     <version.commons-compress>1.28.0</version.commons-compress>
     <version.digitalocean>2.17</version.digitalocean>
     <version.dnsjava>3.7.1</version.dnsjava>
-    <version.docker-java>3.7.0</version.docker-java>
-    <version.errorprone>2.50.0</version.errorprone>
+    <version.docker-java>3.7.1</version.docker-java>
+    <version.errorprone>2.54.0</version.errorprone>
     <version.gjf>2.0.0</version.gjf>
     <version.gson>2.15.0</version.gson>
     <version.httpclient4>4.5.14</version.httpclient4>
-    <version.httpclient5>5.6.5</version.httpclient5>
+    <!-- 5.7 lacks a constructor that docker-java calls -->
+    <version.httpclient5>5.6.6</version.httpclient5>
     <version.httpcore4>4.4.16</version.httpcore4>
-    <version.httpcore5>5.4.4</version.httpcore5>
-    <version.immutables>2.11.3</version.immutables>
-    <version.jackson>2.22.4</version.jackson>
+    <version.httpcore5>5.5.1</version.httpcore5>
+    <version.immutables>2.12.3</version.immutables>
+    <version.jackson>3.3.1</version.jackson>
     <version.java-diff-utils>4.18</version.java-diff-utils>
-    <version.jetty>12.1.15</version.jetty>
-    <version.jsch>2.28.8</version.jsch>
-    <version.json-schema-validator>2.0.8</version.json-schema-validator>
-    <version.jspecify>1.0.0</version.jspecify>
-    <version.conscrypt>2.9.0</version.conscrypt>
+    <!-- the latest release of all Jetty modules that belt uses -->
+    <version.jetty>12.1.16</version.jetty>
+    <version.jsch>2.28.10</version.jsch>
+    <version.json-schema-validator>3.0.9</version.json-schema-validator>
+    <version.jspecify>1.0.1</version.jspecify>
+    <version.conscrypt>2.10.0</version.conscrypt>
     <version.junit>6.1.3</version.junit>
-    <version.netty>4.2.21.Final</version.netty>
-    <version.nullaway>0.14.3</version.nullaway>
-    <version.pebble>4.1.2</version.pebble>
+    <version.netty>4.2.22.Final</version.netty>
+    <version.nullaway>0.14.4</version.nullaway>
+    <version.pebble>4.2.2</version.pebble>
     <version.picocli>4.7.7</version.picocli>
-    <version.jline>4.7.0</version.jline>
-    <version.ratis>3.3.0</version.ratis>
+    <version.jline>4.7.1</version.jline>
+    <version.ratis>3.3.1</version.ratis>
     <version.slf4j>2.0.20</version.slf4j>
-    <version.snakeyaml-engine>3.0.1</version.snakeyaml-engine>
-    <version.sqlite>3.53.4.0</version.sqlite>
-    <version.sshd>2.15.0</version.sshd>
+    <version.snakeyaml-engine>3.2</version.snakeyaml-engine>
+    <version.sqlite>3.55.0.0</version.sqlite>
+    <version.sshd>2.21.0</version.sshd>
   </properties>
 
   <dependencyManagement>
@@ -156,7 +158,11 @@
       <dependency><groupId>org.apache.sshd</groupId><artifactId>sshd-core</artifactId><version>${version.sshd}</version></dependency>
       <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-server</artifactId><version>${version.ratis}</version></dependency>
       <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-grpc</artifactId><version>${version.ratis}</version></dependency>
-      <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-metrics-default</artifactId><version>${version.ratis}</version></dependency>
+      <dependency>
+        <!-- its latest release; the server brings the rest of Ratis -->
+        <groupId>org.apache.ratis</groupId><artifactId>ratis-metrics-default</artifactId><version>3.3.0</version>
+        <exclusions><exclusion><groupId>org.apache.ratis</groupId><artifactId>*</artifactId></exclusion></exclusions>
+      </dependency>
       <dependency><groupId>org.eclipse.jetty</groupId><artifactId>jetty-server</artifactId><version>${version.jetty}</version></dependency>
       <dependency><groupId>org.eclipse.jetty</groupId><artifactId>jetty-unixdomain-server</artifactId><version>${version.jetty}</version></dependency>
       <dependency><groupId>io.netty</groupId><artifactId>netty-codec-http</artifactId><version>${version.netty}</version></dependency>
@@ -165,8 +171,8 @@
       <dependency><groupId>dnsjava</groupId><artifactId>dnsjava</artifactId><version>${version.dnsjava}</version></dependency>
       <dependency><groupId>com.github.docker-java</groupId><artifactId>docker-java-transport-httpclient5</artifactId><version>${version.docker-java}</version></dependency>
       <dependency><groupId>org.immutables</groupId><artifactId>value-annotations</artifactId><version>${version.immutables}</version></dependency>
-      <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-core</artifactId><version>${version.jackson}</version></dependency>
-      <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId><version>${version.jackson}</version></dependency>
+      <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-core</artifactId><version>${version.jackson}</version></dependency>
+      <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-databind</artifactId><version>${version.jackson}</version></dependency>
       <dependency><groupId>io.pebbletemplates</groupId><artifactId>pebble</artifactId><version>${version.pebble}</version></dependency>
       <dependency><groupId>org.snakeyaml</groupId><artifactId>snakeyaml-engine</artifactId><version>${version.snakeyaml-engine}</version></dependency>
       <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId><version>${version.picocli}</version></dependency>
@@ -210,14 +216,13 @@
       <dependency><groupId>org.apache.httpcomponents.core5</groupId><artifactId>httpcore5-h2</artifactId><version>${version.httpcore5}</version></dependency>
       <dependency><groupId>org.bitbucket.b_c</groupId><artifactId>jose4j</artifactId><version>0.9.7</version></dependency>
       <dependency><groupId>commons-codec</groupId><artifactId>commons-codec</artifactId><version>1.23.0</version></dependency>
-      <dependency><groupId>commons-io</groupId><artifactId>commons-io</artifactId><version>2.21.0</version></dependency>
+      <dependency><groupId>commons-io</groupId><artifactId>commons-io</artifactId><version>2.22.0</version></dependency>
       <dependency><groupId>org.apache.commons</groupId><artifactId>commons-lang3</artifactId><version>3.22.0</version></dependency>
-      <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-annotations</artifactId><version>2.22</version></dependency>
       <dependency>
         <groupId>com.networknt</groupId><artifactId>json-schema-validator</artifactId><version>${version.json-schema-validator}</version>
         <exclusions>
           <!-- the tests use the YAML parser that belt already has -->
-          <exclusion><groupId>com.fasterxml.jackson.dataformat</groupId><artifactId>jackson-dataformat-yaml</artifactId></exclusion>
+          <exclusion><groupId>tools.jackson.dataformat</groupId><artifactId>jackson-dataformat-yaml</artifactId></exclusion>
         </exclusions>
       </dependency>
       <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit</artifactId><version>${version.archunit}</version></dependency>
@@ -235,19 +240,19 @@
     <pluginManagement>
       <plugins>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-clean-plugin</artifactId><version>3.5.0</version></plugin>
-        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-resources-plugin</artifactId><version>3.3.1</version></plugin>
-        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-install-plugin</artifactId><version>3.1.4</version></plugin>
-        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-deploy-plugin</artifactId><version>3.1.4</version></plugin>
-        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-site-plugin</artifactId><version>3.21.0</version></plugin>
-        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-dependency-plugin</artifactId><version>3.8.1</version></plugin>
-        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-antrun-plugin</artifactId><version>3.1.0</version></plugin>
+        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-resources-plugin</artifactId><version>3.5.0</version></plugin>
+        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-install-plugin</artifactId><version>3.2.0</version></plugin>
+        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-deploy-plugin</artifactId><version>3.2.0</version></plugin>
+        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-site-plugin</artifactId><version>3.22.0</version></plugin>
+        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-dependency-plugin</artifactId><version>3.11.0</version></plugin>
+        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-antrun-plugin</artifactId><version>3.2.0</version></plugin>
         <plugin><groupId>org.cyclonedx</groupId><artifactId>cyclonedx-maven-plugin</artifactId><version>2.9.3</version></plugin>
         <plugin><groupId>org.jacoco</groupId><artifactId>jacoco-maven-plugin</artifactId><version>0.8.16</version></plugin>
-        <plugin><groupId>org.codehaus.mojo</groupId><artifactId>exec-maven-plugin</artifactId><version>3.5.0</version></plugin>
+        <plugin><groupId>org.codehaus.mojo</groupId><artifactId>exec-maven-plugin</artifactId><version>3.8.1</version></plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-jar-plugin</artifactId>
-          <version>3.4.2</version>
+          <version>3.5.1</version>
           <configuration>
             <archive>
               <manifest><addDefaultImplementationEntries>true</addDefaultImplementationEntries></manifest>
@@ -257,7 +262,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-compiler-plugin</artifactId>
-          <version>3.14.0</version>
+          <version>3.16.0</version>
           <configuration>
             <!-- warnings are left to dev/lint -->
             <showWarnings>false</showWarnings>
@@ -268,7 +273,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-surefire-plugin</artifactId>
-          <version>3.5.3</version>
+          <version>3.7.0</version>
           <configuration>
             <argLine>${belt.surefire.jvm} @{belt.coverage.agent}</argLine>
             <trimStackTrace>false</trimStackTrace>
@@ -279,7 +284,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-failsafe-plugin</artifactId>
-          <version>3.5.3</version>
+          <version>3.7.0</version>
           <configuration>
             <argLine>${belt.surefire.jvm}</argLine>
             <trimStackTrace>false</trimStackTrace>
@@ -293,17 +298,17 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-enforcer-plugin</artifactId>
-          <version>3.5.0</version>
+          <version>3.8.0</version>
         </plugin>
         <plugin>
           <groupId>com.diffplug.spotless</groupId>
           <artifactId>spotless-maven-plugin</artifactId>
-          <version>3.11.0</version>
+          <version>3.12.0</version>
         </plugin>
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>license-maven-plugin</artifactId>
-          <version>2.5.0</version>
+          <version>2.11.1</version>
           <executions>
             <execution>
               <!-- the report of what is shipped, and no other licence than these -->
@@ -354,6 +359,7 @@
                   <version>[25,)</version>
                   <message>belt builds with a JDK 25: run ./mvnw, which finds one under /usr/lib/jvm, or set JAVA_HOME</message>
                 </requireJavaVersion>
+                <requireMavenVersion><version>[3.10,)</version></requireMavenVersion>
                 <dependencyConvergence/>
                 <banDuplicatePomDependencyVersions/>
               </rules>

@@ -49,6 +49,10 @@ jobs:
         with:
           distribution: temurin
           java-version: "25"
+      - &maven
+        uses: stCarolas/setup-maven@v5
+        with:
+          maven-version: 3.10.3
       - name: Run the checks
         run: .ci/run
       - name: Save the test reports
@@ -98,6 +102,7 @@ jobs:
       - *git
       - *checkout
       - *java
+      - *maven
       - uses: mamba-org/setup-micromamba@v2
         with:
           micromamba-binary-path: /usr/local/bin/micromamba

@@ -26,7 +26,7 @@ class ArchitectureTest extends ArchitectureContract {
                             List.of(
                                     "org.snakeyaml..",
                                     "org.apache.commons.compress..",
-                                    "com.fasterxml.jackson.core..")),
+                                    "tools.jackson.core..")),
                     entry("belt.net..", List.of()),
                     entry("belt.model..", List.of()),
                     entry("belt.spec..", List.of("belt.model..", "belt.net..")),
@@ -75,7 +75,7 @@ class ArchitectureTest extends ArchitectureContract {
                                     "belt.spec..",
                                     "org.eclipse.jetty..",
                                     "org.apache.hc.core5..",
-                                    "com.fasterxml.jackson.core..",
+                                    "tools.jackson.core..",
                                     "belt.pki..")));
 
     private static List<String> and(List<String> some, String... more) {

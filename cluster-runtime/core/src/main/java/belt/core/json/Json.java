@@ -1,22 +1,21 @@
 package belt.core.json;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonFactoryBuilder;
-import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.core.PrettyPrinter;
-import com.fasterxml.jackson.core.SerializableString;
-import com.fasterxml.jackson.core.StreamWriteConstraints;
-import com.fasterxml.jackson.core.io.CharacterEscapes;
-import com.fasterxml.jackson.core.json.JsonWriteFeature;
-import com.fasterxml.jackson.core.util.DefaultIndenter;
-import com.fasterxml.jackson.core.util.DefaultPrettyPrinter;
-import com.fasterxml.jackson.core.util.Separators;
-import java.io.IOException;
 import java.io.StringWriter;
-import java.io.UncheckedIOException;
 import java.util.HexFormat;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.ObjectWriteContext;
+import tools.jackson.core.PrettyPrinter;
+import tools.jackson.core.SerializableString;
+import tools.jackson.core.StreamWriteConstraints;
+import tools.jackson.core.io.CharacterEscapes;
+import tools.jackson.core.json.JsonFactory;
+import tools.jackson.core.json.JsonFactoryBuilder;
+import tools.jackson.core.json.JsonWriteFeature;
+import tools.jackson.core.util.DefaultIndenter;
+import tools.jackson.core.util.DefaultPrettyPrinter;
+import tools.jackson.core.util.Separators;
 
 /// Writes data as JSON: maps, lists, strings, numbers, booleans, null. Stored digests are computed from this text, so its
 /// escapes, numbers and order must not change.
@@ -63,7 +62,8 @@ public final class Json {
     /// On one line, with blanks behind colons and commas: for a value in a file that people edit.
     public static String spaced(@Nullable Object data) {
         return write(
-                data, printer(Separators.Spacing.AFTER, DefaultPrettyPrinter.NopIndenter.instance));
+                data,
+                printer(Separators.Spacing.AFTER, DefaultPrettyPrinter.NopIndenter.instance()));
     }
 
     /// Indented by two spaces.
@@ -80,9 +80,9 @@ public final class Json {
             Separators.Spacing comma, DefaultPrettyPrinter.Indenter indenter) {
         return new DefaultPrettyPrinter(
                         Separators.createDefaultInstance()
-                                .withObjectFieldValueSpacing(Separators.Spacing.AFTER)
+                                .withObjectNameValueSpacing(Separators.Spacing.AFTER)
                                 .withObjectEntrySpacing(comma)
-                                .withArrayValueSpacing(comma)
+                                .withArrayElementSpacing(comma)
                                 .withObjectEmptySeparator("")
                                 .withArrayEmptySeparator(""))
                 .withObjectIndenter(indenter)
@@ -91,21 +91,26 @@ public final class Json {
 
     private static String write(@Nullable Object data, @Nullable PrettyPrinter printer) {
         var text = new StringWriter();
-        try (JsonGenerator out = FACTORY.createGenerator(text).setPrettyPrinter(printer)) {
+        var context =
+                new ObjectWriteContext.Base() {
+                    @Override
+                    public @Nullable PrettyPrinter getPrettyPrinter() {
+                        return printer;
+                    }
+                };
+        try (JsonGenerator out = FACTORY.createGenerator(context, text)) {
             write(out, data);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
         }
         return escapeLoneSurrogates(text.toString());
     }
 
-    private static void write(JsonGenerator out, @Nullable Object data) throws IOException {
+    private static void write(JsonGenerator out, @Nullable Object data) {
         if (data == null || data instanceof Double number && !Double.isFinite(number)) {
             out.writeNull();
         } else if (data instanceof Map<?, ?> map) {
             out.writeStartObject();
             for (Map.Entry<?, ?> member : Ordered.map(map).entrySet()) {
-                out.writeFieldName(String.valueOf(member.getKey()));
+                out.writeName(String.valueOf(member.getKey()));
                 write(out, member.getValue());
             }
             out.writeEndObject();

@@ -1,14 +1,5 @@
 package belt.core.json;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonFactoryBuilder;
-import com.fasterxml.jackson.core.JsonLocation;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.core.StreamReadConstraints;
-import com.fasterxml.jackson.core.StreamReadFeature;
-import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -21,6 +12,16 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.StreamReadConstraints;
+import tools.jackson.core.StreamReadFeature;
+import tools.jackson.core.TokenStreamLocation;
+import tools.jackson.core.exc.JacksonIOException;
+import tools.jackson.core.json.JsonFactory;
+import tools.jackson.core.json.JsonFactoryBuilder;
 
 /// Reads JSON as a stream of values or as a tree of maps, lists, strings, numbers, booleans and null. Strict (RFC 8259);
 /// nesting and the length of numbers are limited, so that no input exhausts the stack or the processor.
@@ -63,7 +64,7 @@ public final class JsonReader {
                                     .maxNameLength(Integer.MAX_VALUE)
                                     .build())
                     // users choose names, such as those of labels
-                    .disable(JsonFactory.Feature.INTERN_FIELD_NAMES)
+                    .disable(JsonFactory.Feature.INTERN_PROPERTY_NAMES)
                     .disable(JsonFactory.Feature.FAIL_ON_SYMBOL_HASH_OVERFLOW)
                     .disable(JsonFactory.Feature.CHARSET_DETECTION)
                     .disable(StreamReadFeature.AUTO_CLOSE_SOURCE)
@@ -90,11 +91,7 @@ public final class JsonReader {
     }
 
     private static JsonParser parser(byte[] text, int from) {
-        try {
-            return FACTORY.createParser(text, from, text.length - from);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return FACTORY.createParser(ObjectReadContext.empty(), text, from, text.length - from);
     }
 
     /// Reads a complete text from an external source: invalid UTF-8 is rejected, a byte order mark is skipped.
@@ -103,8 +100,8 @@ public final class JsonReader {
     }
 
     /// Reads UTF-8 as it arrives, and leaves the stream open. A failure of the stream is an {@link UncheckedIOException}.
-    static JsonReader of(InputStream text) throws IOException {
-        return new JsonReader(FACTORY.createParser(text), false);
+    static JsonReader of(InputStream text) {
+        return new JsonReader(FACTORY.createParser(ObjectReadContext.empty(), text), false);
     }
 
     /// As {@link #of(byte[])}, but lossless: each number is a `BigDecimal` with all its digits, and duplicate names in an
@@ -152,7 +149,7 @@ public final class JsonReader {
 
     /// The name of the next member, whose value must be read next; null at the end of the object, which is then left.
     public @Nullable String nextName() {
-        return next() == JsonToken.FIELD_NAME ? text() : null;
+        return next() == JsonToken.PROPERTY_NAME ? text() : null;
     }
 
     /// Enters an array; then read a value each time {@link #hasNext} is true.
@@ -281,7 +278,7 @@ public final class JsonReader {
                 case BIG_INTEGER -> parser.getBigIntegerValue();
                 case FLOAT, DOUBLE, BIG_DECIMAL -> Double.valueOf(parser.getDoubleValue());
             };
-        } catch (IOException | NumberFormatException _) { // their messages quote the number
+        } catch (JacksonException | NumberFormatException _) { // their messages quote the number
             throw wrong("a number with too large an exponent");
         }
     }
@@ -301,23 +298,23 @@ public final class JsonReader {
         }
         try {
             return parser.nextToken();
-        } catch (IOException e) {
+        } catch (JacksonException e) {
             throw failure(e);
         }
     }
 
     private String text() {
         try {
-            return parser.getText();
-        } catch (IOException e) {
+            return parser.getString();
+        } catch (JacksonException e) {
             throw failure(e);
         }
     }
 
     /// Jackson's exception is not kept as the cause, because it quotes whole words of the text.
-    private RuntimeException failure(IOException e) {
-        if (!(e instanceof JsonProcessingException invalid)) {
-            return new UncheckedIOException(e);
+    private RuntimeException failure(JacksonException invalid) {
+        if (invalid instanceof JacksonIOException broken) {
+            return new UncheckedIOException(broken.getCause());
         }
         String reason =
                 invalid.getOriginalMessage()
@@ -343,7 +340,7 @@ public final class JsonReader {
                         : parser.currentLocation());
     }
 
-    private static Malformed malformed(String reason, JsonLocation at) {
+    private static Malformed malformed(String reason, TokenStreamLocation at) {
         return new Malformed(reason, at.getLineNr(), Math.max(1, at.getColumnNr()));
     }
 }

@@ -5,9 +5,6 @@ import belt.core.json.JsonObject;
 import belt.spec.ApiError;
 import belt.spec.json.GoJson;
 import belt.spec.json.JsonWriter;
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.core.StreamWriteFeature;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -17,11 +14,21 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.ObjectWriteContext;
+import tools.jackson.core.StreamWriteFeature;
+import tools.jackson.core.exc.JacksonIOException;
+import tools.jackson.core.json.JsonFactory;
+import tools.jackson.core.json.JsonWriteFeature;
 
 /// Parses the bodies of requests and writes those of responses.
 public final class JsonBodies {
     private static final JsonFactory FACTORY =
-            JsonFactory.builder().disable(StreamWriteFeature.AUTO_CLOSE_TARGET).build();
+            JsonFactory.builder()
+                    .disable(StreamWriteFeature.AUTO_CLOSE_TARGET)
+                    // half of a pair of surrogates is then escaped, too
+                    .disable(JsonWriteFeature.COMBINE_UNICODE_SURROGATES_IN_UTF8)
+                    .build();
 
     private JsonBodies() {}
 
@@ -64,11 +71,11 @@ public final class JsonBodies {
 
     /// One document with Go's trailing line feed; the stream stays open.
     public static void write(OutputStream to, Consumer<JsonWriter> body) {
-        try (JsonGenerator generator = FACTORY.createGenerator(to)) {
+        try (JsonGenerator generator = FACTORY.createGenerator(ObjectWriteContext.empty(), to)) {
             body.accept(new JsonWriter(new JacksonSink(generator)));
             generator.writeRaw('\n');
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
+        } catch (JacksonIOException e) {
+            throw new UncheckedIOException(e.getCause());
         }
     }
 }
