@@ -5,7 +5,6 @@ import belt.model.ServiceSpec;
 import belt.model.backup.BackupJobMigration;
 import belt.store.Action;
 import belt.store.View;
-import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -14,20 +13,10 @@ import java.util.stream.Stream;
 final class BackupJobs {
     private BackupJobs() {}
 
-    static Stream<List<Action>> transactions(View view, Instant now) {
+    static Stream<List<Action>> transactions(View view) {
         return view.services().stream()
-                .filter(service -> !migrate(service).equals(service) && !canWait(service, now))
+                .filter(service -> !migrate(service).equals(service))
                 .map(job -> List.of(new Action.PutService(migrate(job), job.meta().version())));
-    }
-
-    /// Any write of a job drops a run that is due. Such a job is left to the next leader, unless its labels lack the current settings.
-    private static boolean canWait(Service job, Instant now) {
-        ServiceSpec spec = job.spec();
-        return !spec.stopped()
-                && spec.backup().equals(BackupJobMigration.apply(spec).backup())
-                && spec.schedule()
-                        .filter(schedule -> !schedule.after(job.meta().updatedAt()).isAfter(now))
-                        .isPresent();
     }
 
     private static Service migrate(Service job) {

@@ -34,23 +34,21 @@ public final class StateMigration {
     /// A proposal whose outcome was unknown can still be committed, and conflict with its repetition.
     private static final int ATTEMPTS = 3;
 
-    private StateMigration() {}
+    private static final List<Step> STEPS =
+            List.of(
+                    new Step("labels and secrets", LabelsAndSecrets::transactions),
+                    new Step("allocated ports", PortHistory::transactions),
+                    new Step("keys owned by belt.yaml", OwnedKeys::transactions),
+                    new Step("backup jobs", BackupJobs::transactions));
 
-    private static List<Step> steps(Instant now) {
-        return List.of(
-                new Step("labels and secrets", LabelsAndSecrets::transactions),
-                new Step("allocated ports", PortHistory::transactions),
-                new Step("keys owned by belt.yaml", OwnedKeys::transactions),
-                new Step("backup jobs", view -> BackupJobs.transactions(view, now)));
-    }
+    private StateMigration() {}
 
     /// Migrates the leader's state.
     ///
     /// @throws BeltException if the log rejects a proposal, as after a loss of leadership
-    public static void run(Store store, Proposer proposer, Instant now) {
+    public static void run(Store store, Proposer proposer) {
         runSteps(
                 store,
-                now,
                 transactions -> {
                     var proposed = transactions.stream().map(proposer::propose).toList();
                     return proposed.stream().map(StateMigration::await).toList();
@@ -59,12 +57,11 @@ public final class StateMigration {
 
     /// Migrates a backup that has no log yet.
     public static void run(Store backup, Instant now) {
-        runSteps(backup, now, transactions -> backup.apply(new Entry(now, transactions)));
+        runSteps(backup, transactions -> backup.apply(new Entry(now, transactions)));
     }
 
-    private static void runSteps(
-            Store store, Instant now, Function<List<List<Action>>, List<TxResult>> commit) {
-        for (Step step : steps(now)) {
+    private static void runSteps(Store store, Function<List<List<Action>>, List<TxResult>> commit) {
+        for (Step step : STEPS) {
             List<List<Action>> transactions = store.read(step::find);
             for (int attempt = 1; !transactions.isEmpty(); attempt++) {
                 LOG.info("migrating the state of an earlier release: {}", step.name());

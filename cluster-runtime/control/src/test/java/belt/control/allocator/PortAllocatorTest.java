@@ -57,7 +57,7 @@ class PortAllocatorTest {
         var services =
                 new ServiceOps(cluster.store, cluster.log, PortAllocator::choose, cluster.clock);
         Service unrecorded = create(spec("older", ingress(80, 0)));
-        StateMigration.run(cluster.store, cluster.log, cluster.clock.instant());
+        StateMigration.run(cluster.store, cluster.log);
         services.remove(unrecorded.id());
         services.remove(services.create(spec("web", ingress(80, 0))));
 

@@ -13,13 +13,11 @@ import belt.model.ServiceMode;
 import belt.model.ServiceSpec;
 import belt.model.Task;
 import belt.model.backup.BackupPlan;
-import belt.model.schedule.Schedule;
 import belt.model.setting.BackupSettings;
 import belt.model.setting.KeepPolicy;
 import belt.pki.ClusterCa;
 import belt.store.Action;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
@@ -74,7 +72,7 @@ class BackupJobsTest {
     }
 
     private void migrate() {
-        StateMigration.run(cluster.store, cluster.log, cluster.clock.instant());
+        StateMigration.run(cluster.store, cluster.log);
         cluster.settle();
     }
 
@@ -101,7 +99,7 @@ class BackupJobsTest {
     }
 
     @Test
-    void aRollbackBringsNoScriptBack() {
+    void theSpecThatARollbackRestoresIsConvertedToo() {
         ServiceId id = cluster.create(job(WITH_SETTINGS, Map.of(BackupSettings.LABEL, "data")));
         BackupSettings changed = SETTINGS.withRetention(KeepPolicy.ofLast(9));
         Service first = stored(id);
@@ -110,25 +108,18 @@ class BackupJobsTest {
                         first.withSpec(job(FALLBACK, changed.labels())), first.meta().version()));
 
         migrate();
-        assertThat(stored(id).spec()).isEqualTo(job(BackupSettings.COMMAND, changed.labels()));
+        assertThat(stored(id).spec()).isEqualTo(job(FALLBACK, changed.labels()));
         assertThat(stored(id).previousSpec())
                 .isEqualTo(job(BackupSettings.COMMAND, SETTINGS.labels()));
         assertThat(stored(id).jobIteration()).isEqualTo(first.jobIteration());
     }
 
+    /// The CLI of 0.4.0 would take another command for a change, and record a release at every deployment.
     @Test
-    void aRunThatIsDueIsNotDropped() {
-        ServiceId id =
-                cluster.create(
-                        job(FALLBACK, SETTINGS.labels()).withLabel(Schedule.CRON, "0 3 * * *"));
-        Service before = stored(id);
-        Instant due = before.spec().schedule().orElseThrow().after(before.meta().updatedAt());
-
-        StateMigration.run(cluster.store, cluster.log, due);
-        assertThat(stored(id)).isEqualTo(before);
-
-        StateMigration.run(cluster.store, cluster.log, due.minusMillis(1));
-        assertThat(stored(id).spec().command()).isEqualTo(BackupSettings.COMMAND);
+    void aJobWithItsSettingsInLabelsStaysAsItIs() {
+        ServiceId id = cluster.create(job(FALLBACK, SETTINGS.labels()));
+        migrate();
+        assertThat(stored(id).spec()).isEqualTo(job(FALLBACK, SETTINGS.labels()));
     }
 
     @Test

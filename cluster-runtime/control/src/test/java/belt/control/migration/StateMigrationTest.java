@@ -104,7 +104,7 @@ class StateMigrationTest {
     }
 
     private void migrate() {
-        StateMigration.run(store, cluster.log, cluster.clock.instant());
+        StateMigration.run(store, cluster.log);
     }
 
     private String lease(String holder) {
@@ -206,8 +206,7 @@ class StateMigrationTest {
                                         new BeltException.Unreachable(
                                                 StoreProblem.NOT_LEADER, "deposed"))
                                 : cluster.log.propose(actions);
-        assertThatThrownBy(() -> StateMigration.run(store, deposed, cluster.clock.instant()))
-                .hasMessage("deposed");
+        assertThatThrownBy(() -> StateMigration.run(store, deposed)).hasMessage("deposed");
 
         migrate();
         cluster.lead();

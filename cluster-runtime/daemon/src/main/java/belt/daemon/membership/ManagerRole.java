@@ -295,7 +295,7 @@ public final class ManagerRole implements AutoCloseable {
     private boolean migrate() {
         while (true) {
             try {
-                StateMigration.run(store, raft, clock.instant());
+                StateMigration.run(store, raft);
                 return true;
             } catch (BeltException.Unreachable e) {
                 LOG.info("the migration of the state was interrupted: {}", e.getMessage());

@@ -23,7 +23,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
@@ -101,7 +100,7 @@ class FrozenNodesTest {
                             Deadline.in(Duration.ofSeconds(30))
                                     .await(Duration.ofMillis(10), raft::isLeader))
                     .isTrue();
-            StateMigration.run(store, raft, Instant.EPOCH);
+            StateMigration.run(store, raft);
             new FrozenState(release, folder).assertIsIn(store);
         }
     }

@@ -164,8 +164,6 @@ public final class FrozenState {
                 .extracting(
                         BackupSettings::volume, BackupSettings::repository, BackupSettings::keep)
                 .containsExactly("shop_data", "/srv/backups", 3L);
-        assertThat(service(view, "shop_data-backup").spec().command())
-                .isEqualTo(BackupSettings.COMMAND);
     }
 
     private static void assertOwnState(View view) {
@@ -208,8 +206,8 @@ public final class FrozenState {
                 .contains("EDITION=1");
         assertThat(view.find(StackReleases.KIND, "shop").orElseThrow().specs())
                 .filteredOn(spec -> spec.name().equals("shop_data-backup"))
-                .extracting(ServiceSpec::command)
-                .containsOnly(BackupSettings.COMMAND);
+                .extracting(spec -> spec.backup().orElseThrow().repository())
+                .containsOnly("/srv/backups");
         assertThat(view.find(BackupStatus.KIND, "shop_data").orElseThrow().lastGood()).isNotNull();
         assertThat(service(view, "blog_app").spec().dialect()).isEqualTo(Dialect.COMPOSE);
     }

@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Converts the backup jobs of belt 0.2.0 to 0.4.0, whose command is a shell script. The leader stores the result. Clients and nodes also
-/// convert what they receive, because a leader of 0.4.0 does not. The saved releases of a stack are converted when they are decoded.
+/// Converts the backup jobs of belt 0.2.0, whose settings are the arguments of a shell script. The leader stores the result. Clients and
+/// nodes also convert what they receive, because a leader of 0.4.0 does not. The saved releases of a stack are converted when they are decoded.
 public final class BackupJobMigration {
     private BackupJobMigration() {}
 
@@ -22,14 +22,12 @@ public final class BackupJobMigration {
         List<String> words =
                 Stream.concat(spec.container().command().stream(), spec.container().args().stream())
                         .toList();
-        ServiceSpec job =
-                findInScriptArguments(volume, words)
-                        .map(settings -> withSettings(spec, settings))
-                        .orElse(spec);
-        return job.backup().isEmpty() || words.equals(BackupSettings.COMMAND)
-                ? spec
-                : job.changeContainer(
-                        container -> container.command(BackupSettings.COMMAND).args(List.of()));
+        return findInScriptArguments(volume, words)
+                .map(settings ->
+                        withSettings(spec, settings)
+                                .changeContainer(container ->
+                                        container.command(BackupSettings.COMMAND).args(List.of())))
+                .orElse(spec);
     }
 
     private static ServiceSpec withSettings(ServiceSpec spec, BackupSettings settings) {

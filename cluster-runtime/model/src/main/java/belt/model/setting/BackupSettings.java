@@ -35,7 +35,7 @@ public record BackupSettings(
     /// The label that marks a backup job. Its value is the volume.
     public static final String LABEL = "belt.backup-of";
 
-    /// The command of every job. beltd does the work itself and never runs it, but the API requires a command of every process.
+    /// The command of a new job. beltd does the work itself and never runs it, but the API requires a command of every process.
     public static final List<String> COMMAND = List.of("belt-backup");
 
     /// The target of the job's secret with the repository password.

@@ -20,6 +20,13 @@ public final class BackupSpecs {
                 .withCommand(BackupSettings.COMMAND);
     }
 
+    /// Nothing runs a job's command, so the one that is stored is no reason to update the job.
+    static ServiceSpec keepingCommand(ServiceSpec live, ServiceSpec wanted) {
+        return findVolume(live).isPresent() && findVolume(wanted).isPresent()
+                ? wanted.withCommand(live.container().command())
+                : wanted;
+    }
+
     static boolean namesMount(BackupSettings settings) {
         return settings.volume().startsWith("/");
     }

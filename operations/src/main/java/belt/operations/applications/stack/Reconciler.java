@@ -51,7 +51,8 @@ public final class Reconciler {
     /// @param file its marks are added to those of the live service
     public static Result reconcile(ServiceSpec live, ServiceSpec file, Ownership ownership) {
         var foreign = new ArrayList<String>();
-        ServiceSpec merged = ownership.merge(live, file, foreign::add);
+        ServiceSpec merged =
+                ownership.merge(live, BackupSpecs.keepingCommand(live, file), foreign::add);
         return new Result(
                 live,
                 merged.withLabels(
