@@ -5,9 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import belt.cli.fake.ServedCluster;
 import belt.core.json.JsonObject;
-import belt.daemon.testkit.Await;
 import belt.daemon.testkit.FakeTask;
-import belt.daemon.testkit.TestNode;
 import belt.http.server.ApiHandler;
 import belt.model.Service;
 import belt.model.ServiceSpec;
@@ -70,7 +68,9 @@ class RegistryDeploymentTest {
 
     private ApiHandler withRegistry(ApiHandler api) {
         return exchange -> {
-            if (!exchange.path().startsWith("/distribution/")) {
+            if (exchange.path().equals("/belt/v1/images")) { // this manager has no image store
+                exchange.send(200, "application/json", "[]".getBytes(UTF_8));
+            } else if (!exchange.path().startsWith("/distribution/")) {
                 api.answer(exchange);
             } else if (decode(Objects.toString(exchange.header("X-Registry-Auth"), ""))
                     .contains("outsider")) {
@@ -335,15 +335,8 @@ class RegistryDeploymentTest {
         Files.writeString(
                 folder.resolve("compose.yaml"),
                 "services: {web: {image: registry.test/web, build: {dockerfile_inline: FROM scratch}}}");
-        TestNode node = world.served().nodes().node("node1");
-        node.stop();
-        node.machine().keepingImages();
-        node.start();
-        world.served().nodes().awaitReady();
-        Await.until(
-                "the node stores images", () -> node.api().nodes().require("node1").keepsImages());
         run.env.put("BELT_NO_BUILD", "1"); // meant for the launcher
-        // Its engine does not answer, so every plan with a build fails.
+        // No node can build, so every plan with a build fails.
         belt(7, "compose up --dry-run");
         assertThat(run.err).contains("image.no-builder");
         belt(0, "compose up --dry-run --no-build");
