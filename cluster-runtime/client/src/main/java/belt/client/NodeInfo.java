@@ -9,7 +9,7 @@ import java.util.List;
 /// @param id empty while it is in no cluster
 /// @param address by which other nodes reach it
 /// @param state `inactive`, `pending`, `active`, `error`, `locked`
-/// @param role `manager`, `worker`; empty outside a cluster
+/// @param role "manager", "worker"; empty outside a cluster
 /// @param leader whether it is the leader
 /// @param error the reason for the state `error`; empty otherwise
 /// @param managers addresses of the managers it knows, with the cluster port

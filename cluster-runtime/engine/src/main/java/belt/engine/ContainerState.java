@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /// @param pid its first process, 0 while it does not run
 /// @param exitCode 0 while it runs
 /// @param error why it could not be started, or that the kernel killed it for lack of memory; empty if neither
-/// @param health `starting`, `healthy`, `unhealthy`; empty without a health check
+/// @param health "starting", "healthy", "unhealthy"; empty without a health check
 /// @param check output of the last health check; empty if none
 /// @param tty whether it has a terminal, so that its log is one raw stream
 /// @param finishedAt when it ended; null before

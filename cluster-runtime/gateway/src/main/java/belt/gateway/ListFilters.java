@@ -50,7 +50,7 @@ final class ListFilters {
 
     /// Whether a node is asked at all.
     ///
-    /// @param nodes the values of `node`
+    /// @param nodes the values of "node"
     static boolean chosen(List<String> nodes, Member member) {
         return nodes.isEmpty() || nodes.contains(member.name()) || nodes.contains(member.id());
     }

@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
 /// @param privileges security options that differ from the engine's defaults
 /// @param domainname the NIS domain name
 /// @param privileged whether it gets all capabilities and devices of its node
-/// @param pidMode `host`, or empty for its own process namespace
+/// @param pidMode "host", or empty for its own process namespace
 /// @param ipcMode one of {@link #IPC_MODES}; empty = the engine's default
 /// @param devices devices of its node
 /// @param deviceRequests devices that a driver selects, such as GPUs

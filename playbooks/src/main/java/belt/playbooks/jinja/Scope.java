@@ -16,7 +16,7 @@ public final class Scope {
 
     /// @param values the outermost variables
     /// @param onRead transforms each value that is read: variables may hold templates themselves
-    /// @param lookups what the function `lookup` uses
+    /// @param lookups what the function "lookup" uses
     public Scope(
             Map<String, @Nullable Object> values,
             BiFunction<Object, Scope, @Nullable Object> onRead,

@@ -69,7 +69,7 @@ record Included(String name, Map<String, String> files, Map<String, @Nullable Ob
                                 task.place());
     }
 
-    /// Unlike an import, an include looks into its role's `tasks` before it looks beside itself.
+    /// Unlike an import, an include looks into its role's "tasks" before it looks beside itself.
     private Optional<String> inRole(Task task) {
         return task.inherited()
                 .role()

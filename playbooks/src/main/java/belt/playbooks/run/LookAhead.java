@@ -31,7 +31,7 @@ final class LookAhead {
 
     /// Where in the play a task stands.
     ///
-    /// @param rescued whether a `rescue` takes its failure
+    /// @param rescued whether a "rescue" takes its failure
     /// @param vars those of the includes that led here
     private record Way(Reach reach, boolean rescued, Map<String, @Nullable Object> vars) {
         Way and(Reach other) {

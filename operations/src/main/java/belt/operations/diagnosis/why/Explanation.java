@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /// The answer of `belt why`.
 ///
-/// @param kind `service`, `task`, `node` or `group`
+/// @param kind "service", "task", "node" or "group"
 /// @param name of that object
 /// @param state in a few words
 /// @param reasons a sentence each; none if nothing is wrong

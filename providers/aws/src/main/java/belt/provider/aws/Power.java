@@ -275,8 +275,11 @@ final class Power {
             throws InterruptedException {
         List<String> ids = machines.stream().map(Machine::id).toList();
         Map<String, Instance> found = instances.byId(region, ids);
+        if (!patient) {
+            return found;
+        }
         Instant until = context.around().clock().instant().plus(LAG);
-        while (patient) {
+        while (true) {
             Instant now = context.around().clock().instant();
             List<String> young =
                     machines.stream()

@@ -47,7 +47,7 @@ public final class GeneratedCluster {
         this.seed = seed;
     }
 
-    /// The cluster `seedN`, with the managers `m1`… and the workers `w1`….
+    /// The cluster "seedN", with the managers "m1"… and the workers "w1"….
     ///
     /// @param options provider options for all machines
     public static GeneratedCluster of(
