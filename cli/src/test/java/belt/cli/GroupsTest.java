@@ -3,7 +3,6 @@ package belt.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import belt.cli.hosts.Guests;
-import belt.client.NodeSummary;
 import belt.core.BeltException;
 import belt.core.CoreProblem;
 import belt.daemon.testkit.Await;
@@ -204,7 +203,9 @@ class GroupsTest {
                         guests.boots().size() == 4
                                 && pool.getFirst().size() == 3
                                 && pool.getFirst().equals(pool.getLast()));
-        assertThat(cluster.nodes()).extracting(NodeSummary::id).doesNotContain(dead.id());
+        cluster.await(
+                "the dead node is removed",
+                () -> cluster.nodes().stream().noneMatch(node -> node.id().equals(dead.id())));
     }
 
     @Test
