@@ -199,7 +199,8 @@ public record Command(
             String program = network == null ? name() : "nsenter";
             throw new BeltException.OperationFailed(
                             LinuxProblem.COMMAND_MISSING, program + " cannot be started", e)
-                    .withDetail(String.valueOf(e.getMessage()));
+                    // the JDK continues with advice about its own installation
+                    .withDetail(String.valueOf(e.getMessage()).lines().findFirst().orElse(""));
         }
     }
 
