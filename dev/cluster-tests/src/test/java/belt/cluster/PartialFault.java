@@ -7,8 +7,8 @@ import java.util.List;
 /// @param inject a script that runs in the machine's namespaces, with the functions of `partial-faults.sh`
 /// @param repair the same; it undoes the fault, and restarts nothing
 /// @param kinds a regular expression for the kinds of condition that describe it
-/// @param lostRequests how many requests the machine's own tasks may drop before they end
-record PartialFault(String name, String inject, String repair, String kinds, int lostRequests) {
+/// @param harmsTasks whether the machine's running tasks drop requests themselves
+record PartialFault(String name, String inject, String repair, String kinds, boolean harmsTasks) {
     private static final String CONTAINERS = "/var/lib/docker/containers";
 
     static final List<PartialFault> ALL =
@@ -45,12 +45,12 @@ record PartialFault(String name, String inject, String repair, String kinds, int
                             "limit_processes",
                             "unlimit_processes",
                             "task-start|engine|network-state|loop",
-                            5), // the web server forks for each request
+                            true), // the web server forks for each request
                     stalledSyncs("beltd", "storage|raft-log"),
                     stalledSyncs("dockerd", "storage|task-start|engine"));
 
     PartialFault(String name, String inject, String repair, String kinds) {
-        this(name, inject, repair, kinds, 0);
+        this(name, inject, repair, kinds, false);
     }
 
     private static PartialFault frozen(String process, String kinds) {

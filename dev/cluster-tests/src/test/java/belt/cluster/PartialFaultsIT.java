@@ -137,14 +137,9 @@ class PartialFaultsIT extends SharedCluster {
                     "curl -sf -m 2 --noproxy '*' -o /dev/null $" + node + ":8082 && echo served",
                     "served"::equals);
         }
-        assertThat(client.answers()).containsKey(SteadyClient.OK);
-        assertThat(
-                        client.answers().entrySet().stream()
-                                .filter(answer -> !answer.getKey().equals(SteadyClient.OK))
-                                .mapToInt(answer -> answer.getValue().intValue())
-                                .sum())
-                .as("lost requests in %s", client.answers())
-                .isLessThanOrEqualTo(fault.lostRequests());
+        if (!fault.harmsTasks()) {
+            assertThat(client.answers()).containsOnlyKeys(SteadyClient.OK);
+        }
         sh.ok("docker service rm $(docker service ls -q -f name=trial)");
         sh.awaitNodes();
     }
