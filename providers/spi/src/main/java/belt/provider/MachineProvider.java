@@ -140,6 +140,8 @@ public interface MachineProvider extends AutoCloseable {
 
     /// Stops machines like a power cut, if the provider supports that; otherwise cleanly. With {@link
     /// Capability#STOP_START}.
+    ///
+    /// @return one outcome per machine; `provider.stop-unfinished` if an accepted stop was waited for in vain
     default List<Outcome<Machine>> kill(Collection<Machine> machines) throws InterruptedException {
         return stop(machines);
     }

@@ -25,6 +25,7 @@ public enum ProviderProblem implements ProblemCode {
     NOT_FOUND("provider.not-found", "List the machines with belt ls"),
     NOT_OURS("provider.not-ours", "Remove the machine directly at the provider if you are sure"),
     NOT_SUPPORTED("provider.not-supported", "Use the provider's own tools for this operation"),
+    STOP_UNFINISHED("provider.stop-unfinished", "Check the machine in the provider's console"),
     STILL_HAS_MACHINES("provider.still-has-machines", "Remove the machines first, with belt rm"),
     PROXY(
             "provider.proxy",

@@ -16,6 +16,7 @@ import belt.operations.workspace.invocation.Reporter;
 import belt.operations.workspace.invocation.Risk;
 import belt.operations.workspace.invocation.Risks;
 import belt.provider.Machine;
+import belt.provider.ProviderProblem;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -101,6 +102,10 @@ public record NodeRecovery(
         try {
             state = power.forceOff(machine);
         } catch (BeltException e) {
+            if (e.code() == ProviderProblem.STOP_UNFINISHED) {
+                warnNotStopped(machine, e);
+                return;
+            }
             throw new BeltException.Refused(
                             VolumeProblem.NOT_OFF,
                             "machine "
@@ -118,12 +123,16 @@ public record NodeRecovery(
                         () -> power.ask(machine) == PowerCheck.Power.OFF);
             }
         } catch (BeltException e) {
-            out.warn(
-                    "the provider has not stopped "
-                            + machine.name()
-                            + ", which is assumed to be off: "
-                            + e.getMessage());
+            warnNotStopped(machine, e);
         }
+    }
+
+    private void warnNotStopped(Machine machine, BeltException cause) {
+        out.warn(
+                "the provider has not stopped "
+                        + machine.name()
+                        + ", which is assumed to be off: "
+                        + cause.getMessage());
     }
 
     /// Returns when the claims name the restored copies.

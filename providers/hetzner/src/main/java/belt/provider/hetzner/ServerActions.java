@@ -22,6 +22,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -228,11 +229,40 @@ record ServerActions(ProviderContext context, Api api, Servers servers) implemen
 
     @Override
     public List<Outcome<Machine>> kill(Collection<Machine> machines) throws InterruptedException {
-        return await(
-                each(machines, false, unless("off", "poweroff")),
-                is("off"),
-                "off",
-                context.timeout());
+        var actions = new ConcurrentHashMap<String, Long>();
+        List<Outcome<Machine>> begun =
+                each(
+                        machines,
+                        false,
+                        server -> {
+                            if (!server.text("status").equals("off")) {
+                                actions.put(
+                                        server.plain("id"),
+                                        act(server, "poweroff", Map.of()).number("id"));
+                            }
+                        });
+        var outcomes = new ArrayList<Outcome<Machine>>();
+        Map<String, String> ids =
+                machines.stream().collect(Collectors.toMap(Machine::name, Machine::id));
+        for (Outcome<Machine> each : await(begun, is("off"), "off", context.timeout())) {
+            Long action = actions.get(ids.get(each.node()));
+            outcomes.add(
+                    action != null
+                                    && each instanceof Outcome.Failed<Machine>(var name, var late)
+                                    && late.code() == HetznerProblem.ACTION_FAILED
+                            ? new Outcome.Failed<>(name, whyNotOff(action, late))
+                            : each);
+        }
+        return outcomes;
+    }
+
+    /// Tells a power-off that has failed from one that has not finished.
+    private BeltException whyNotOff(long id, BeltException late) throws InterruptedException {
+        JsonObject action = api.get("/actions/" + id).object("action");
+        return action.has("error")
+                ? Failures.ofAction(action)
+                : new BeltException.OperationFailed(
+                        ProviderProblem.STOP_UNFINISHED, String.valueOf(late.getMessage()));
     }
 
     /// Cuts the power of those that do not shut down.

@@ -219,6 +219,18 @@ class HetznerLimitsTest {
     }
 
     @Test
+    void anAcceptedPowerOffThatDoesNotFinishIsNoRefusal() throws InterruptedException {
+        try (MachineProvider provider = open("demo", Map.of())) {
+            List<Machine> made = HetznerBed.create(provider, List.of("a"));
+            clock.advance(Duration.ofMinutes(10));
+            cloud.route(() -> "192.0.2.1", Duration.ofDays(1));
+            assertThat(provider.kill(made))
+                    .singleElement()
+                    .hasFieldOrPropertyWithValue("problem.code", ProviderProblem.STOP_UNFINISHED);
+        }
+    }
+
+    @Test
     void whatCannotWorkIsRefusedWithItsCause() throws InterruptedException {
         try (MachineProvider provider = open("demo", Map.of())) {
             Map.of(
