@@ -90,6 +90,20 @@ class LauncherTest {
     }
 
     @Test
+    void findsMavenBehindAVersionManager() throws Exception {
+        write("maven/bin/mvn", "");
+        write(
+                "shims/mvn",
+                "#!/bin/sh\necho \"Apache Maven $V (0)\"\necho \"Maven home: $PWD/maven\"\n");
+        // Ignores the Maven of this machine.
+        String find =
+                "chmod +x */mvn maven/bin/mvn; PATH=$PWD/shims:$PATH; set -eu; . dev/find-jdk;"
+                        + " is_maven() { false; }; find_maven || echo none; echo \"${maven##*/}\"";
+        assertThat(shell("export V=3.10.0; " + find)).isEqualTo("maven\n");
+        assertThat(shell("export V=3.9.11; " + find)).isEqualTo("none\n\n");
+    }
+
+    @Test
     void runsWhatIsBuilt() throws Exception {
         write(CLI + "stamp", "");
         write(BUNDLE + "stamp", "");
