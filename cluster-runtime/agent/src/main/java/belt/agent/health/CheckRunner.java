@@ -106,6 +106,11 @@ final class CheckRunner {
         }
     }
 
+    /// Whether time counts toward a condition: probes fail, or one has outlasted a tick.
+    boolean isCounting() {
+        return failures > 0 || (attempt != null && !attempt.age.isZero());
+    }
+
     private void begin() {
         idle = Duration.ZERO;
         var next = new Attempt();

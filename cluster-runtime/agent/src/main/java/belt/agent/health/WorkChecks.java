@@ -31,6 +31,8 @@ public final class WorkChecks implements AutoCloseable {
 
     private static final Duration NAME_TIMEOUT = Duration.ofSeconds(3);
     private static final int DNS_PORT = 53;
+    private static final int NAPS = 5;
+    private static final long NAP_MILLIS = 10;
 
     private final NodeConditions conditions;
     private final List<CheckRunner> runners = new CopyOnWriteArrayList<>();
@@ -162,7 +164,7 @@ public final class WorkChecks implements AutoCloseable {
         while (true) {
             long before = System.nanoTime();
             try {
-                if (closed.await(CheckRunner.TICK.toNanos(), TimeUnit.NANOSECONDS)) {
+                if (awaitTick()) {
                     return;
                 }
             } catch (InterruptedException _) {
@@ -177,6 +179,19 @@ public final class WorkChecks implements AutoCloseable {
                 }
             }
         }
+    }
+
+    /// A tick that ends when a CPU quota is renewed is on time, and so are all after it. Short naps meet the time between two renewals.
+    ///
+    /// @return whether the checks were closed
+    private boolean awaitTick() throws InterruptedException {
+        int naps = runners.stream().anyMatch(CheckRunner::isCounting) ? NAPS : 0;
+        for (int i = 0; i < naps; i++) {
+            if (closed.await(NAP_MILLIS, TimeUnit.MILLISECONDS)) {
+                return true;
+            }
+        }
+        return closed.await(CheckRunner.TICK.toMillis() - naps * NAP_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     @Override

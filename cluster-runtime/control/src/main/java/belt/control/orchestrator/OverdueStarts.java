@@ -13,6 +13,7 @@ import belt.model.ServiceMode;
 import belt.model.ServiceSpec;
 import belt.model.ServiceVolumes;
 import belt.model.Task;
+import belt.model.TaskId;
 import belt.model.TaskState;
 import belt.model.TaskVolume;
 import belt.model.placement.Candidate;
@@ -27,8 +28,11 @@ import belt.store.View;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -46,6 +50,9 @@ final class OverdueStarts {
     private final OrchestratorState state;
     private final Decisions decisions;
     private final Timers timers;
+
+    /// The time that the successor of a replaced task gets. It doubles, or starts that are slow on every node would move forever.
+    private final Map<TaskId, Duration> successorLimits = new HashMap<>();
 
     OverdueStarts(Store store, OrchestratorState state, Decisions decisions, Timers timers) {
         this.store = store;
@@ -69,7 +76,11 @@ final class OverdueStarts {
         if (better.isEmpty()) {
             return;
         }
-        Instant due = task.meta().createdAt().plus(LIMIT);
+        Duration limit =
+                findPredecessor(slot, task)
+                        .map(before -> successorLimits.get(before.id()))
+                        .orElse(LIMIT);
+        Instant due = task.meta().createdAt().plus(limit);
         if (decisions.now().isBefore(due)) {
             timers.add(due, slots.service().id(), slot.key());
             return;
@@ -83,6 +94,8 @@ final class OverdueStarts {
                 task.id(),
                 slots.service().spec().name(),
                 node.description().hostname());
+        successorLimits.keySet().removeIf(id -> store.read(view -> view.task(id)).isEmpty());
+        successorLimits.put(task.id(), limit.multipliedBy(2));
         decisions.desire(slots, task, TaskState.SHUTDOWN);
         decisions.create(slots, slot.key(), TaskState.RUNNING);
     }
@@ -95,13 +108,15 @@ final class OverdueStarts {
                 && new ServiceVolumes(spec)
                         .inSlot(task.slot()).stream().noneMatch(TaskVolume::isExclusive)
                 && state.fresh(slots.service(), task)
-                && Slot.newest(
-                                slot.tasks().stream()
-                                        .filter(each -> each.number() < task.number())
-                                        .toList())
+                && findPredecessor(slot, task)
                         .filter(before ->
                                 isTiedBy(state.specOf(slots.service(), before), before, spec, task))
                         .isEmpty();
+    }
+
+    private static Optional<Task> findPredecessor(Slot slot, Task task) {
+        return Slot.newest(
+                slot.tasks().stream().filter(each -> each.number() < task.number()).toList());
     }
 
     /// Whether a task restarts its predecessor's container, or has come back to the node from which its predecessor was taken.

@@ -127,6 +127,26 @@ class ImpairedNodeTest {
     }
 
     @Test
+    void aStartThatWasMovedGetsTwiceTheTime() {
+        NodeId third = cluster.join(Specs.node("node3")).id();
+        cluster.availability(third, Availability.PAUSE);
+        ServiceId web = hang(Specs.replicated("web", 1));
+        cluster.alive.remove(second);
+        cluster.conditions(first, Kind.TASK_START);
+        cluster.pass(OverdueStarts.LIMIT);
+        assertThat(cluster.tasks(web))
+                .extracting(Task::nodeId)
+                .containsExactlyInAnyOrder(first, second);
+
+        cluster.availability(third, Availability.ACTIVE);
+        cluster.conditions(second, Kind.TASK_START);
+        cluster.pass(OverdueStarts.LIMIT.plusSeconds(10));
+        assertThat(cluster.tasks(web)).hasSize(2);
+        cluster.pass(Duration.ofSeconds(15));
+        assertThat(where(web)).containsExactly(third);
+    }
+
+    @Test
     void aSlowStartStaysUntilItsNodeIsImpairedAndAnotherIsNot() {
         ServiceId web = hang(Specs.replicated("web", 1));
         cluster.pass(LONG);
