@@ -84,7 +84,7 @@ class EngineSettingsTest {
         assertThatThrownBy(() -> merge("{\n \"mtu\": 1400,\n}"))
                 .isInstanceOf(BeltException.InvalidInput.class)
                 .hasMessage(
-                        "n: /etc/docker/daemon.json: line 3: unexpected character ('}'): was expecting double-quote to start field name")
+                        "n: /etc/docker/daemon.json: line 3: unexpected character ('}'): was expecting double-quote to start property name")
                 .hasFieldOrPropertyWithValue("code", ProvisionProblem.ENGINE_CONFIG_UNREADABLE);
     }
 }
