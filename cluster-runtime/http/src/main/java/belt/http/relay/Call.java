@@ -7,7 +7,6 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
-import java.nio.charset.CodingErrorAction;
 import java.nio.charset.StandardCharsets;
 import org.apache.hc.core5.http.ClassicHttpRequest;
 import org.apache.hc.core5.http.ClassicHttpResponse;
@@ -29,6 +28,7 @@ import org.apache.hc.core5.http.impl.io.SessionInputBufferImpl;
 import org.apache.hc.core5.http.impl.io.SessionOutputBufferImpl;
 import org.apache.hc.core5.http.message.MessageSupport;
 import org.apache.hc.core5.http.protocol.HttpCoreContext;
+import org.apache.hc.core5.util.CharArrayBuffer;
 import org.eclipse.jetty.util.BufferUtil;
 import org.jspecify.annotations.Nullable;
 
@@ -75,12 +75,15 @@ final class Call {
     void sendHead() throws IOException {
         OutputStream out = Channels.newOutputStream(upstream);
         var output =
-                new SessionOutputBufferImpl(
-                        BUFFER_BYTES,
-                        StandardCharsets.ISO_8859_1
-                                .newEncoder()
-                                .onMalformedInput(CodingErrorAction.REPLACE)
-                                .onUnmappableCharacter(CodingErrorAction.REPLACE));
+                new SessionOutputBufferImpl(BUFFER_BYTES) {
+                    // HttpCore would replace the bytes 0x80 to 0x9f, which occur in a header of
+                    // UTF-8.
+                    @Override
+                    public void writeLine(CharArrayBuffer line, OutputStream to)
+                            throws IOException {
+                        write((line + "\r\n").getBytes(StandardCharsets.ISO_8859_1), to);
+                    }
+                };
         try {
             new DefaultHttpRequestWriter().write(request, output, out);
         } catch (HttpException e) {
