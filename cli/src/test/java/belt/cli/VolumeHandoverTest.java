@@ -3,7 +3,10 @@ package belt.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import belt.cli.hosts.ChangeGate.Change;
+import belt.client.TaskSummary;
 import belt.spec.ApiError;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -29,7 +32,10 @@ class VolumeHandoverTest {
 
             cluster.belt(MOVE + "data " + second);
             assertOn(cluster, second);
-            assertThat(cluster.tasks().values()).containsExactly(second);
+            assertThat(cluster.api().tasks().list(Map.of("service", List.of("db"))))
+                    .filteredOn(TaskSummary::running)
+                    .extracting(TaskSummary::nodeId)
+                    .containsExactly(cluster.node(second).id());
 
             aLapsedHoldPreventsTheCommit(cluster, second, first);
             aCommitWithoutAResponseSucceeds(cluster, first);
