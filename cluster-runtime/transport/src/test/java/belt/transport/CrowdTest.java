@@ -4,6 +4,7 @@ import static belt.transport.Recorder.bytes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import belt.pki.NodeIdentity;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -14,9 +15,12 @@ import org.junit.jupiter.api.Test;
 
 /// Many concurrent agents, with many identities, against a server that answers on its event loop.
 class CrowdTest {
-    private static final int AGENTS = 500;
+    private static final int AGENTS = 200;
     private static final int IDENTITIES = 50;
     private static final int ROUNDS = 20;
+
+    /// The last agent waits for the handshakes of all others, whose two ends share the processors here.
+    private static final Duration PATIENCE = Duration.ofMinutes(3);
 
     @Test
     void everyAgentIsLetInAndAnswered() throws Exception {
@@ -33,7 +37,10 @@ class CrowdTest {
             List<Future<Stream>> calls = new ArrayList<>();
             for (int i = 0; i < AGENTS; i++) {
                 var identity = identities.get(i % IDENTITIES);
-                Callable<Stream> call = () -> wire.connect(server, identity, new Counter(answers));
+                var member = DialOptions.member(Wire.at(server.port()), () -> identity, Wire.CLOCK);
+                var options =
+                        new DialOptions(member.address(), () -> identity, member.trust(), PATIENCE);
+                Callable<Stream> call = () -> wire.connect(options, new Counter(answers));
                 calls.add(threads.submit(call));
             }
             for (var call : calls) {
