@@ -68,12 +68,14 @@ public record Node(
         return Stream.concat(Stream.of(outdated), description.conditions().stream()).toList();
     }
 
+    /// Whether it gets new tasks while it is up. An outdated node is like a paused one.
+    public boolean takesTasks() {
+        return spec.availability() == Availability.ACTIVE && !description.outdated();
+    }
+
     /// Whether new tasks may be placed here.
     public boolean usable() {
-        return status.state() == NodeState.READY
-                && spec.availability() == Availability.ACTIVE
-                && !description.shuttingDown()
-                && !description.outdated();
+        return status.state() == NodeState.READY && takesTasks() && !description.shuttingDown();
     }
 
     /// Whether new connections may go to its containers.

@@ -104,9 +104,7 @@ record ProxyPlacement(Placement placement, boolean handingOver, int size) {
 
     /// A paused or outdated node gets no new tasks, so its routes would not be updated.
     private static boolean isUsable(Node node) {
-        return node.spec().availability() == Availability.ACTIVE
-                && node.status().state() != NodeState.DOWN
-                && !node.description().outdated();
+        return node.takesTasks() && node.status().state() != NodeState.DOWN;
     }
 
     private static boolean isLabelled(Node node) {

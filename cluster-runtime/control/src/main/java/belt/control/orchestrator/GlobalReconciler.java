@@ -6,7 +6,6 @@ import belt.control.slot.ServiceSlots;
 import belt.control.slot.Slot;
 import belt.control.slot.SlotKey;
 import belt.control.update.Updater;
-import belt.model.Availability;
 import belt.model.Node;
 import belt.model.ServiceSpec;
 import belt.model.Task;
@@ -63,8 +62,7 @@ final class GlobalReconciler {
             slot.ifPresent(some -> forget(slots, some));
         } else if (!eligible(slots, node)) {
             slot.ifPresent(some -> stop(slots, some, isHandingOver(slots, node)));
-        } else if (node.spec().availability() == Availability.PAUSE
-                || node.description().outdated()) {
+        } else if (!node.takesTasks()) {
             slot.ifPresent(some -> stop(slots, some, true));
         } else if (slot.filter(this::stands).isPresent()) {
             keeper.keep(slots, slot.get(), true);

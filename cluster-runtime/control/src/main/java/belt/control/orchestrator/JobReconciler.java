@@ -5,7 +5,6 @@ import belt.control.slot.OrchestratorState;
 import belt.control.slot.ServiceSlots;
 import belt.control.slot.Slot;
 import belt.control.slot.SlotKey;
-import belt.model.Availability;
 import belt.model.ContainerReuse;
 import belt.model.Node;
 import belt.model.ServiceMode;
@@ -86,7 +85,7 @@ final class JobReconciler {
             begun.ifPresent(slot -> stop(slots, slot));
         } else if (begun.isPresent()) {
             keeper.keep(slots, begun.get(), true);
-        } else if (node.spec().availability() == Availability.ACTIVE) {
+        } else if (node.takesTasks()) {
             decisions.create(slots, key, TaskState.RUNNING);
         }
     }

@@ -141,7 +141,7 @@ final class StrandedTasks {
         return mayGetNewNode(service.spec())
                 || state.nodes().stream()
                         .anyMatch(node ->
-                                node.spec().availability() == Availability.ACTIVE
+                                node.takesTasks()
                                         && !node.isSilent(service.spec().task().runtime())
                                         && state.meetsConstraints(service, node));
     }

@@ -3,6 +3,7 @@ package belt.control.dispatcher;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import belt.api.NetworkMessage;
+import belt.control.Specs;
 import belt.core.ClaimLabel;
 import belt.model.Availability;
 import belt.model.ClusterRestore;
@@ -53,6 +54,18 @@ class StrandedTasksTest extends FedNodes {
         assertThat(serving()).isEqualTo(before);
         cluster.up(node(0));
         assertThat(serving()).isEqualTo(before);
+        assertThat(cluster.tasks(web)).hasSize(1);
+    }
+
+    @Test
+    void anOutdatedNodeIsNoPlaceToMoveTo() {
+        cluster.join(Specs.outdated(Specs.node("old")));
+        List<String> others =
+                List.of("node.hostname!=n1", "node.hostname!=n2", "node.hostname!=n3");
+        ServiceId web = create(service("web", 1, 8080).withConstraints(others));
+        List<String> before = serving();
+        cluster.down(node(0));
+        assertThat(serving()).hasSize(1).isEqualTo(before);
         assertThat(cluster.tasks(web)).hasSize(1);
     }
 

@@ -160,6 +160,18 @@ class JobTest {
     }
 
     @Test
+    void aGlobalJobDoesNotWaitForAnOutdatedNode() {
+        cluster.join(Specs.outdated(Specs.node("old")));
+        ServiceId job =
+                cluster.create(
+                        Specs.spec("scan", Specs.task("hello"), new ServiceMode.GlobalJob()));
+        cluster.settle();
+        assertThat(cluster.tasks(job))
+                .extracting(Task::nodeId)
+                .containsExactlyInAnyOrder(first, second);
+    }
+
+    @Test
     void anotherLeaderCountsLikeTheOldOne() {
         ServiceId job = replicated(1, 3);
         cluster.settle();
