@@ -249,6 +249,26 @@ class DefaultClaimsTest {
     }
 
     @Test
+    void anOutdatedNodeNeitherSendsNorRestoresAVolume() throws IOException {
+        Files.writeString(folder.resolve("key"), "password");
+        String backup = "x-belt: {backup: {repository: /backups, password: key}}";
+        deploy(0, DB.formatted(backup) + "\nsecrets: {key: {file: key}}", "");
+        String old = nodeOf("shop_db");
+        nodes.node(old).machine().features(List.of("files"));
+        nodes.node(old).restart();
+        nodes.awaitReady();
+        Await.until(
+                old + " is outdated",
+                () -> nodes.api().nodes().require(old).description().outdated());
+
+        belt(10, "volume move -y shop_data " + (old.equals("node1") ? "node2" : "node1"));
+        assertThat(run.err).contains("swarm.outdated-node", "belt repair " + old);
+        belt(10, "volume restore -y --accept-risk data-loss shop_data");
+        assertThat(run.err).contains("older than 0.4.0");
+        assertThat(holder()).isEqualTo(old);
+    }
+
+    @Test
     void plansKnowThatANodePathHasAClaim() throws IOException {
         String other = deployWithNodePath("");
         String first = holder();

@@ -37,6 +37,8 @@ class MinimumVersionTest {
                     .contains("node2 runs an unsupported version", "belt repair node2");
             assertRefused(cluster, "node2", "upgrade", "upgrade --plan", "node upgrade", "up");
             assertThat(outputOf(cluster, "node promote node2")).contains("cannot become a manager");
+            assertThat(outputOf(cluster, "cluster rotate-keys operator-ca"))
+                    .contains("older than 0.4.0", "belt repair node2");
             assertThat(cluster.node("node2").roleText()).isEqualTo("worker");
 
             cluster.belt("service scale web=4");
@@ -74,6 +76,7 @@ class MinimumVersionTest {
                     "service ls",
                     "service create --name web hello");
             assertThat(cluster.api().services().list()).isEmpty();
+            assertThat(cluster.belt("version --nodes").out).contains("0.3.0");
 
             repair(cluster, "node1");
             cluster.belt("service create --name web hello");
