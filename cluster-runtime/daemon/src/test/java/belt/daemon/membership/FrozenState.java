@@ -117,6 +117,8 @@ public final class FrozenState {
         Service web = service(view, "web");
         assertThat(web.spec().env()).containsExactly("GREETING=hi");
         assertThat(web.spec().labels()).containsEntry("team", "a");
+        assertThat(web.spec().labels().get("belt.yaml.applied"))
+                .contains("\"env\":[\"GREETING\"]", "\"ports\":[\"8080:80/tcp\"]");
         assertThat(view.tasksOf(web.id()))
                 .filteredOn(task -> task.state() == TaskState.RUNNING)
                 .extracting(Task::nodeId)
