@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.jar.JarFile;
 import java.util.jar.Manifest;
 import java.util.zip.ZipEntry;
@@ -27,19 +28,28 @@ public final class TrimJars {
         }
     }
 
-    /// Conscrypt and Netty would unpack these at every start, which fails on a full disk or with `noexec`.
+    /// Conscrypt, Netty and SQLite would unpack these in every process, which fails on a full disk or with `noexec`.
     private static void unpackLibraries(Path from, Path folder, String arch) throws IOException {
         try (var jar = new ZipFile(from.toFile())) {
             for (ZipEntry entry : jar.stream().toList()) {
-                String name = entry.getName();
-                if (name.startsWith(UNPACKED) && name.endsWith(".so") && isFor(name, arch)
-                        && !name.contains("tcnative")) { // Ratis uses the JDK's TLS
+                Optional<String> name = findUnpackedName(entry.getName(), arch);
+                if (name.isPresent()) {
                     try (var in = jar.getInputStream(entry)) {
-                        Files.copy(in, folder.resolve(name.substring(UNPACKED.length())));
+                        Files.copy(in, folder.resolve(name.get()));
                     }
                 }
             }
         }
+    }
+
+    private static Optional<String> findUnpackedName(String name, String arch) {
+        if (name.matches("org/sqlite/native/Linux(-Musl)?/" + arch + "/libsqlitejdbc\\.so")) {
+            return Optional.of(name.contains("-Musl") ? "libsqlitejdbc-musl.so" : "libsqlitejdbc.so");
+        }
+        boolean needed =
+                name.startsWith(UNPACKED) && name.endsWith(".so") && isFor(name, arch)
+                        && !name.contains("tcnative"); // Ratis uses the JDK's TLS
+        return needed ? Optional.of(name.substring(UNPACKED.length())) : Optional.empty();
     }
 
     private static void copy(Path from, Path to, String arch) throws IOException {
@@ -96,10 +106,7 @@ public final class TrimJars {
         if (name.startsWith("org/jline/")) {
             return name.matches(".*/(Linux|Linux-musl|Mac)/(x86_64|arm64)/.*");
         }
-        if (name.startsWith("org/sqlite/")) {
-            return name.matches("org/sqlite/native/Linux(-Musl)?/" + arch + "/.*");
-        }
-        return !name.startsWith(UNPACKED) && isFor(name, arch);
+        return !name.startsWith(UNPACKED) && !name.startsWith("org/sqlite/") && isFor(name, arch);
     }
 
     /// File or folder names of native libraries vary in spelling: linux-x86-64, linux_x86_64, epoll_x86_64.

@@ -12,16 +12,16 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyPairGenerator;
 import java.security.Signature;
 import java.sql.DriverManager;
+import java.sql.SQLException;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.FutureTask;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipFile;
 import javax.crypto.Cipher;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
@@ -54,33 +54,68 @@ class NativeCryptoTest {
         bundle(Conscrypt.class, lib);
         register(lib, empty, "SunEC", "SunEC", "SunJCE", "SunJCE", "SunJSSE");
 
-        Class<?> driver = DriverManager.getDriver("jdbc:sqlite:").getClass();
-        try (var sqlite = new ZipFile(bundle(driver, lib).toFile())) {
-            assertThat(sqlite.stream().map(ZipEntry::getName).filter(name -> name.endsWith(".so")))
-                    .containsExactlyInAnyOrder(
-                            "org/sqlite/native/Linux/" + ARCH + "/libsqlitejdbc.so",
-                            "org/sqlite/native/Linux-Musl/" + ARCH + "/libsqlitejdbc.so");
+        bundle(sqliteDriver(), lib);
+        assertThat(lib.resolve("libsqlitejdbc-musl.so")).isNotEmptyFile();
+    }
+
+    /// With the options of the start script, whose runtime here only prints them.
+    @Test
+    void sqliteLoadsWithoutWritingAFile(@TempDir Path home) throws Exception {
+        Path lib = Files.createDirectory(home.resolve("lib"));
+        bundle(sqliteDriver(), lib);
+        Path runtime = Files.createDirectories(home.resolve("runtime/bin")).resolve("java");
+        Files.writeString(runtime, "#!/bin/sh\nprintf '%s\\n' \"$@\"\n");
+        assertThat(runtime.toFile().setExecutable(true)).isTrue();
+        Path script = Files.createDirectory(home.resolve("bin")).resolve("beltd");
+        Files.copy(Path.of("src/build/beltd"), script);
+
+        var arguments = new ArrayList<String>();
+        run(List.of("sh", script.toString()))
+                .lines()
+                .filter(option -> option.startsWith("-Dorg.sqlite."))
+                .forEach(arguments::add);
+        arguments.addAll(
+                List.of(
+                        "--enable-native-access=ALL-UNNAMED",
+                        "-Dorg.sqlite.tmpdir=/dev/null",
+                        "-cp",
+                        classPathWith(sqliteDriver(), lib),
+                        OpensSqlite.class.getName()));
+        java(arguments.toArray(String[]::new));
+    }
+
+    static final class OpensSqlite {
+        public static void main(String[] args) throws SQLException {
+            DriverManager.getConnection("jdbc:sqlite::memory:").close();
         }
+    }
+
+    private static Class<?> sqliteDriver() throws SQLException {
+        return DriverManager.getDriver("jdbc:sqlite:").getClass();
+    }
+
+    /// With the packaged jar of this class in place of the released one.
+    private static String classPathWith(Class<?> type, Path lib) throws URISyntaxException {
+        Path jar = jarOf(type);
+        return System.getProperty("java.class.path")
+                .replace(jar.toString(), lib.resolve(jar.getFileName()).toString());
     }
 
     private static Path jarOf(Class<?> type) throws URISyntaxException {
         return Path.of(type.getProtectionDomain().getCodeSource().getLocation().toURI());
     }
 
-    private static Path bundle(Class<?> type, Path lib) throws Exception {
+    private static void bundle(Class<?> type, Path lib) throws Exception {
         java("../../dev/TrimJars.java", ARCH, lib.toString(), jarOf(type).toString());
-        return lib.resolve(jarOf(type).getFileName());
     }
 
     private static void register(Path lib, Path libraries, String... providers) throws Exception {
-        Path jar = jarOf(Conscrypt.class);
         java(
                 "--enable-native-access=ALL-UNNAMED",
                 "-Djava.library.path=" + libraries,
                 "-Dorg.conscrypt.native.workdir=/dev/null",
                 "-cp",
-                System.getProperty("java.class.path")
-                        .replace(jar.toString(), lib.resolve(jar.getFileName()).toString()),
+                classPathWith(Conscrypt.class, lib),
                 Registered.class.getName(),
                 String.join(",", providers));
     }
@@ -92,9 +127,14 @@ class NativeCryptoTest {
                                 System.getProperty("java.home") + "/bin/java",
                                 "-XX:TieredStopAtLevel=1"));
         command.addAll(List.of(arguments));
-        Process java = new ProcessBuilder(command).redirectErrorStream(true).start();
-        String output = new String(java.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertThat(java.waitFor()).as(output).isZero();
+        run(command);
+    }
+
+    private static String run(List<String> command) throws IOException, InterruptedException {
+        Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
+        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertThat(process.waitFor()).as(output).isZero();
+        return output;
     }
 
     static final class Registered {
