@@ -235,6 +235,11 @@ final class S3Repository {
     }
 
     private HttpRequest.Builder signed(String method, URI uri, byte[] body) {
+        // This comes first, because it rejects a host that the signer would take for null.
+        HttpRequest.Builder request =
+                HttpRequest.newBuilder(uri)
+                        .timeout(TIMEOUT)
+                        .method(method, HttpRequest.BodyPublishers.ofByteArray(body));
         SdkHttpRequest unsigned =
                 SdkHttpRequest.builder().uri(uri).method(SdkHttpMethod.fromValue(method)).build();
         SdkHttpRequest signed =
@@ -251,10 +256,6 @@ final class S3Repository {
                                                 AwsV4HttpSigner.SIGNING_CLOCK,
                                                 clock.withZone(ZoneOffset.UTC)))
                         .request();
-        HttpRequest.Builder request =
-                HttpRequest.newBuilder(uri)
-                        .timeout(TIMEOUT)
-                        .method(method, HttpRequest.BodyPublishers.ofByteArray(body));
         signed.forEachHeader((name, values) -> {
             // The client sets the host itself.
             if (!name.equalsIgnoreCase("Host")) {

@@ -50,6 +50,21 @@ class S3RepositoryTest {
         }
     }
 
+    /// Java's URLs have no host with an underscore, so no request is sent.
+    @Test
+    void leavesAHostThatJavaRejectsToRestic() throws Exception {
+        S3Repository repository =
+                S3Repository.find(
+                                "s3:http://backup_store.localhost:9000/b",
+                                Map.of("AWS_ACCESS_KEY_ID", "id", "AWS_SECRET_ACCESS_KEY", "key"),
+                                InstantSource.system())
+                        .orElseThrow();
+        Bytes content = Bytes.of(new byte[] {1});
+
+        assertThat(repository.createIfMissing(new RepositoryOpener.Seed("k", content, content)))
+                .isFalse();
+    }
+
     private void serve(HttpExchange exchange) throws IOException {
         try (exchange) {
             byte[] body = exchange.getRequestBody().readAllBytes();
