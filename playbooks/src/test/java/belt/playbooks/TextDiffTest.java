@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 class TextDiffTest {
     private static List<String> changes(String before, String after) {
@@ -22,6 +23,17 @@ class TextDiffTest {
         assertThat(changes(text, text.replace("\nn777\n", "\nother\n")))
                 .containsExactly(
                         " n774", " n775", " n776", "-n777", "+other", " n778", " n779", " n780");
+    }
+
+    /// A complete comparison would take minutes.
+    @Test
+    @Timeout(30)
+    void aLongNewOrRewrittenFileIsShownAsAWhole() {
+        String text = "new\n".repeat(200_000);
+        assertThat(changes("", text)).hasSize(200_000).endsWith("+new");
+        assertThat(changes("old\n".repeat(2), text))
+                .hasSize(200_002)
+                .startsWith("-old", "-old", "+new");
     }
 
     @Test
