@@ -2,12 +2,18 @@ package belt.agent.task;
 
 import belt.core.Deadline;
 import java.time.Duration;
+import java.util.HashSet;
+import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 
 /// Limits how many containers or processes are created or started concurrently. Measured: 100 containers take 16.8 s at
 /// 4 at once, 13.9 s at 8, 10.9 s at 16; more than 16 gains nothing.
+///
+/// Starts that hang, as on a dead network mount, must not block all others. So they lose their slots when none has become free for a
+/// minute. The monitor guards the holders and that deadline.
 public final class StartLimiter {
     /// The limit at which a node's engine performs best.
     public static final int DEFAULT_LIMIT = 16;
@@ -16,18 +22,51 @@ public final class StartLimiter {
     private static final Duration LAUNCH_TIMEOUT = Duration.ofMinutes(1);
 
     private final Semaphore permits;
+    private final Duration patience;
+    private final Set<Object> holders = new HashSet<>();
+    private volatile Deadline standstill;
 
     public StartLimiter(int atOnce) {
-        permits = new Semaphore(atOnce, true);
+        this(atOnce, Duration.ofMinutes(1));
+    }
+
+    StartLimiter(int atOnce, Duration patience) {
+        this.permits = new Semaphore(atOnce, true);
+        this.patience = patience;
+        this.standstill = Deadline.in(patience);
     }
 
     /// Runs the work once a slot is free.
     public <T> T within(Work<T> work) throws InterruptedException {
-        permits.acquire();
+        while (!permits.tryAcquire(standstill.left().toNanos(), TimeUnit.NANOSECONDS)) {
+            releaseHanging();
+        }
+        Object holder = hold();
         try {
             return work.run();
         } finally {
+            release(holder);
+        }
+    }
+
+    private synchronized Object hold() {
+        var holder = new Object();
+        holders.add(holder);
+        standstill = Deadline.in(patience);
+        return holder;
+    }
+
+    private synchronized void release(Object holder) {
+        if (holders.remove(holder)) {
             permits.release();
+        }
+    }
+
+    private synchronized void releaseHanging() {
+        if (standstill.passed()) {
+            standstill = Deadline.in(patience);
+            permits.release(holders.size());
+            holders.clear();
         }
     }
 

@@ -6,6 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import belt.agent.problem.AgentProblem;
 import belt.agent.testing.Wait;
 import belt.core.BeltException;
+import belt.core.Deadline;
+import java.time.Duration;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 
@@ -45,5 +50,31 @@ class StartLimiterTest {
                 .isSameAs(failure);
 
         assertThat(limiter.launch(() -> "started")).isEqualTo("started");
+    }
+
+    @Test
+    void aStartThatHangsLosesItsSlot() throws Exception {
+        Duration patience = Duration.ofMillis(200);
+        var impatient = new StartLimiter(1, patience);
+        var begun = new CountDownLatch(1);
+        var mount = new CountDownLatch(1);
+        StartLimiter.Work<String> hang =
+                () -> {
+                    begun.countDown();
+                    mount.await();
+                    return "late";
+                };
+        var hanging = new FutureTask<>(() -> impatient.launch(hang));
+        var next = new FutureTask<>(() -> impatient.launch(() -> "started"));
+        Deadline earliest = Deadline.in(patience);
+        Thread.ofVirtual().start(hanging);
+        begun.await();
+
+        Thread.ofVirtual().start(next);
+
+        assertThat(next.get(1, TimeUnit.MINUTES)).isEqualTo("started");
+        assertThat(earliest.passed()).isTrue();
+        mount.countDown();
+        assertThat(hanging.get()).isEqualTo("late");
     }
 }
