@@ -47,7 +47,7 @@ final class NameServerProbe implements WorkCheck.Probe {
 
     @Override
     public void run() throws IOException {
-        String failure = "";
+        String failure = "it lists none, or cannot be read";
         Reply reply = Reply.NONE;
         for (InetSocketAddress server : servers.get().stream().limit(MAX_SERVERS).toList()) {
             String why;
@@ -68,7 +68,7 @@ final class NameServerProbe implements WorkCheck.Probe {
         }
         if (reply.compareTo(best) >= 0) {
             best = reply;
-        } else if (!failure.isEmpty()) {
+        } else {
             throw new IOException(failure);
         }
     }

@@ -91,6 +91,9 @@ class HostProbesTest {
             assertThat(question.get()).containsPattern("\rbelt-[0-9a-f]{8}\4test\0");
             servers.set(List.of(dead));
             assertThatThrownBy(probe::run).hasMessageContaining("timed out");
+            servers.set(List.of());
+            assertThatThrownBy(probe::run).hasMessageContaining("lists none");
+            new NameServerProbe(List::of, Duration.ofMillis(400)).run();
         }
     }
 
