@@ -236,9 +236,7 @@ record ServerActions(ProviderContext context, Api api, Servers servers) implemen
                         false,
                         server -> {
                             if (!server.text("status").equals("off")) {
-                                actions.put(
-                                        server.plain("id"),
-                                        act(server, "poweroff", Map.of()).number("id"));
+                                actions.put(server.plain("id"), powerOff(server));
                             }
                         });
         var outcomes = new ArrayList<Outcome<Machine>>();
@@ -254,6 +252,23 @@ record ServerActions(ProviderContext context, Api api, Servers servers) implemen
                             : each);
         }
         return outcomes;
+    }
+
+    /// A stop that hangs keeps the server locked, so no later one is accepted.
+    ///
+    /// @return the action's id
+    private long powerOff(JsonObject server) throws InterruptedException {
+        try {
+            return act(server, "poweroff", Map.of()).number("id");
+        } catch (BeltException.Conflict e) {
+            if (!server.text("status").equals("stopping")) {
+                throw e;
+            }
+            throw new BeltException.OperationFailed(
+                    ProviderProblem.STOP_UNFINISHED,
+                    "an earlier stop of " + server.text("name") + " has not finished",
+                    e);
+        }
     }
 
     /// Tells a power-off that has failed from one that has not finished.

@@ -227,6 +227,10 @@ class HetznerLimitsTest {
             assertThat(provider.kill(made))
                     .singleElement()
                     .hasFieldOrPropertyWithValue("problem.code", ProviderProblem.STOP_UNFINISHED);
+            assertThat(provider.kill(made))
+                    .as("the first one still locks the server")
+                    .singleElement()
+                    .hasFieldOrPropertyWithValue("problem.code", ProviderProblem.STOP_UNFINISHED);
         }
     }
 
