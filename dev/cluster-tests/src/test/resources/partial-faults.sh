@@ -18,7 +18,7 @@ cover() { mount -t tmpfs -o "$2" tmpfs "$1"; }
 
 fill() { ! cat /dev/zero >"$1/filler"; }
 
-# replace PROGRAM fails|hangs
+# replace PROGRAM fails|hangs|hangs-for-tasks
 replace() {
     local path
     path=$(readlink -f "$(command -v "$1")")
@@ -26,6 +26,9 @@ replace() {
     touch "$saved"
     if [ "$2" = fails ]; then
         printf '#!/bin/sh\necho "%s: Input/output error" >&2; exit 1\n' "$1"
+    elif [ "$2" = hangs-for-tasks ]; then # runc is called in the container's bundle
+        printf '#!/bin/sh\nwhile [ -e %s ] && [ -e config.json ] && [ ! -e init.pid ] && ! grep -q \\"/exit\\" config.json; do sleep 1; done\n' "$saved"
+        printf 'exec /var/tmp/real-%s "$@"\n' "$1"
     else
         printf '#!/bin/sh\nwhile [ -e %s ]; do sleep 1; done; exec /var/tmp/real-%s "$@"\n' "$saved" "$1"
     fi >"/var/tmp/faulty-$1"

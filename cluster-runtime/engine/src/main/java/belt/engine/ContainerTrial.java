@@ -97,7 +97,7 @@ public final class ContainerTrial implements AutoCloseable {
             step = "starting the container";
             // A failure raises a doubt, but a success does not prove that tasks with a network
             // start.
-            var _ = checks.launch(false, container::start);
+            var _ = checks.launch("of belt doctor", false, container::start);
             step = "waiting for the container to exit";
             int code = container.awaitExitCode();
             step = "removing the container";

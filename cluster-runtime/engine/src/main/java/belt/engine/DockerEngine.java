@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -144,6 +145,25 @@ public final class DockerEngine implements AutoCloseable {
     /// @param credentials what the client sent as `X-Registry-Auth`; null if nothing
     /// @throws BeltException.OperationFailed if the registry does not have it or cannot be reached
     public void pull(String reference, @Nullable Secret credentials) throws InterruptedException {
+        checks.progress().pulling(reference);
+        try {
+            download(reference, credentials);
+        } catch (InterruptedException e) {
+            if (checks.progress().end()) {
+                throw e;
+            }
+            throw new BeltException.OperationFailed(
+                    EngineProblem.PULL,
+                    "the pull of image %s made no progress for %d minutes"
+                            .formatted(reference, StartProgress.ABANDONED.toMinutes()),
+                    e);
+        } finally {
+            var _ = checks.progress().end();
+        }
+    }
+
+    private void download(String reference, @Nullable Secret credentials)
+            throws InterruptedException {
         boolean named =
                 reference.contains("@") || reference.lastIndexOf(':') > reference.lastIndexOf('/');
         String path =
@@ -155,11 +175,14 @@ public final class DockerEngine implements AutoCloseable {
             var lines =
                     new BufferedReader(
                             new InputStreamReader(progress.body(), StandardCharsets.UTF_8));
+            var lastByLayer = new HashMap<String, String>();
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-                Optional<String> error =
-                        line.isBlank()
-                                ? Optional.empty()
-                                : EngineImages.findError(JsonObject.parse(line));
+                JsonObject report = line.isBlank() ? JsonObject.empty() : JsonObject.parse(line);
+                // The containerd image store repeats the report of a download that stands still.
+                if (!line.equals(lastByLayer.put(report.text("id"), line))) {
+                    checks.progress().pullAdvanced();
+                }
+                Optional<String> error = EngineImages.findError(report);
                 if (error.isPresent()) {
                     throw new BeltException.OperationFailed(
                             EngineProblem.PULL,
@@ -189,7 +212,7 @@ public final class DockerEngine implements AutoCloseable {
         NewContainer limited =
                 wanted.withLogDriver(LOG_LIMITS.applyTo(wanted.logDriver(), defaultLogDriver));
         String id =
-                checks.launch(false, () -> api.post(path, ContainerBody.of(limited))).text("Id");
+                checks.launch(wanted.name(), false, () -> api.post(path, ContainerBody.of(limited))).text("Id");
         connect(id, wanted);
         return id;
     }
@@ -207,7 +230,7 @@ public final class DockerEngine implements AutoCloseable {
 
     /// Starts a container; has no effect if it runs.
     public void start(String id) throws InterruptedException {
-        var _ = checks.launch(true, () -> api.post("/containers/" + id + "/start", null));
+        var _ = checks.launch(id, true, () -> api.post("/containers/" + id + "/start", null));
     }
 
     /// Starts a container that has been reconnected. The ID of its first network is fixed in its `NetworkMode`, and recent engines refuse to

@@ -5,19 +5,15 @@ import belt.core.json.JsonObject;
 import belt.model.NodeCondition;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
-/// Whether an engine works. Its real requests only raise a doubt, because a task's own image, command or mount can make them fail or
-/// hang. A probe that depends on nothing of a user then settles the doubt. Probes have no time limit; the other methods do not block.
+/// Whether an engine works. A real request that fails only raises a doubt, because a task's own image, command or mount can be the
+/// cause. A probe that depends on nothing of a user then settles the doubt. Probes have no time limit; the other methods do not block.
 public final class EngineChecks {
-    private static final Duration SLOW = Duration.ofSeconds(5);
-
     @FunctionalInterface
     interface Request {
         JsonObject send() throws InterruptedException;
@@ -25,7 +21,7 @@ public final class EngineChecks {
 
     private final EngineApi api;
     private final ExitContainer trial;
-    private final Map<Thread, Long> underWay = new ConcurrentHashMap<>();
+    private final StartProgress progress = new StartProgress(System::nanoTime);
     private final AtomicBoolean startDoubted = new AtomicBoolean();
     private final AtomicLong started = new AtomicLong();
     private volatile boolean answerMissing;
@@ -38,8 +34,8 @@ public final class EngineChecks {
     }
 
     /// Sends the request that creates or starts a container.
-    JsonObject launch(boolean starts, Request request) throws InterruptedException {
-        underWay.put(Thread.currentThread(), System.nanoTime());
+    JsonObject launch(String container, boolean starts, Request request) throws InterruptedException {
+        progress.launching(container);
         try {
             JsonObject reply = request.send();
             if (starts) {
@@ -50,8 +46,18 @@ public final class EngineChecks {
             startDoubted.set(true);
             throw e;
         } finally {
-            underWay.remove(Thread.currentThread());
+            var _ = progress.end();
         }
+    }
+
+    StartProgress progress() {
+        return progress;
+    }
+
+    /// Why a task's start hangs; empty if none does. Ends the pulls that have been stuck for minutes.
+    public String checkStarts() {
+        progress.abandonStalledPulls();
+        return progress.findStuck().orElse("");
     }
 
     void missedAnswer() {
@@ -86,17 +92,12 @@ public final class EngineChecks {
 
     /// Whether there is a reason to {@link #ask}.
     public boolean isAnswerDoubted() {
-        return answerMissing || isLaunchSlow();
+        return answerMissing || progress.isLaunchSlow();
     }
 
     /// Whether there has been a reason to {@link #tryStart} since the last call.
     public boolean takeStartDoubt() {
-        return startDoubted.getAndSet(false) || isLaunchSlow();
-    }
-
-    private boolean isLaunchSlow() {
-        long now = System.nanoTime();
-        return underWay.values().stream().anyMatch(since -> now - since > SLOW.toNanos());
+        return startDoubted.getAndSet(false) || progress.isLaunchSlow();
     }
 
     /// @throws BeltException unless the engine describes itself

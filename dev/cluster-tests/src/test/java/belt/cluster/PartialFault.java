@@ -30,6 +30,11 @@ record PartialFault(String name, String inject, String repair, String kinds, boo
                             "storage|task-start"),
                     program("runc", "fails", "task-start|engine"),
                     program("runc", "hangs", "task-start|engine"),
+                    new PartialFault(
+                            "starts hang except the trial's",
+                            "replace runc hangs-for-tasks",
+                            "put_back runc",
+                            "task-start"),
                     program("containerd-shim-runc-v2", "fails", "task-start|engine"),
                     program("nft", "fails", "network-state"),
                     program("nft", "hangs", "network-state|loop"),

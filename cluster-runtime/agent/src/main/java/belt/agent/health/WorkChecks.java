@@ -70,6 +70,7 @@ public final class WorkChecks implements AutoCloseable {
                         engine::takeStartDoubt,
                         engine::started,
                         engine::tryStart));
+        addOutcome(Kind.TASK_START, "starting a task in time", engine::checkStarts);
         Stream.of("/var/lib/containerd", "/run/containerd", "/run/docker")
                 .map(Path::of)
                 .forEach(this::addDirectory);
@@ -95,20 +96,25 @@ public final class WorkChecks implements AutoCloseable {
 
     /// @param trouble why the kernel lacks the node's network state; empty if it has it. Must not block
     public void addNetworks(Supplier<String> trouble) {
-        add(
-                new WorkCheck(
-                        Kind.NETWORK_STATE,
-                        "programming the kernel",
-                        OFTEN,
-                        () -> !trouble.get().isEmpty(),
-                        () -> 0,
-                        () -> requireNone(trouble.get())));
+        addOutcome(Kind.NETWORK_STATE, "programming the kernel", trouble);
         add(
                 WorkCheck.periodic(
                         Kind.NAMES,
                         "asking the name servers of /etc/resolv.conf",
                         DEFAULT_INTERVAL,
                         new NameServerProbe(WorkChecks::nameServers, NAME_TIMEOUT)));
+    }
+
+    /// Checks a job by its real work.
+    private void addOutcome(Kind kind, String job, Supplier<String> trouble) {
+        add(
+                new WorkCheck(
+                        kind,
+                        job,
+                        OFTEN,
+                        () -> !trouble.get().isEmpty(),
+                        () -> 0,
+                        () -> requireNone(trouble.get())));
     }
 
     private static void requireNone(String trouble) throws IOException {
