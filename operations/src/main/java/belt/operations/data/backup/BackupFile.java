@@ -32,7 +32,9 @@ public final class BackupFile {
     private static final int FORMAT = 1;
     private static final String FIRST = "belt-backup ";
     private static final int MAX_HEAD = 4096;
-    private static final int MAX_BYTES = 1 << 30;
+
+    /// More than the CLI can write or open with its heap.
+    private static final int MAX_BYTES = 64 << 20;
 
     /// The field with the length of the operators' folder. That follows the state's gzip stream.
     private static final String FOLDER = "folder";

@@ -79,7 +79,7 @@ class BackupFileTest {
     void aHugeFileIsRefusedUnread() throws Exception {
         Path file = folder.resolve("huge");
         try (var sparse = new RandomAccessFile(file.toFile(), "rw")) {
-            sparse.setLength(3L << 30);
+            sparse.setLength(100L << 20);
             assertThatThrownBy(() -> BackupFile.read(file))
                     .hasMessageContaining("not a cluster backup");
             sparse.writeBytes("belt-backup 1\n\n");
