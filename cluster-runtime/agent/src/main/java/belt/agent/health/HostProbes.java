@@ -11,6 +11,7 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
+import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -47,6 +48,14 @@ final class HostProbes {
         } catch (FileSystemException e) {
             throw new IOException(e.getReason(), e);
         }
+    }
+
+    /// The same for a directory that beltd cannot do without.
+    static void writeToExisting(Path directory) throws IOException {
+        if (Files.notExists(directory)) {
+            throw new IOException("the directory has been removed");
+        }
+        write(directory);
     }
 
     /// Opens a connection within the machine, which needs descriptors, a port and room in the connection tracker, and one to a manager.

@@ -43,7 +43,9 @@ public final class WorkChecks implements AutoCloseable {
     /// @param directories those that beltd writes to
     public WorkChecks(NodeConditions conditions, List<Path> directories) {
         this.conditions = conditions;
-        directories.forEach(this::addDirectory);
+        for (Path directory : directories) {
+            addDirectory(directory, () -> HostProbes.writeToExisting(directory));
+        }
         add(WorkCheck.periodic(Kind.TASK_START, "starting a thread", DEFAULT_INTERVAL, () -> {}));
         add(
                 WorkCheck.periodic(
@@ -73,7 +75,7 @@ public final class WorkChecks implements AutoCloseable {
         addOutcome(Kind.TASK_START, "starting a task in time", engine::checkStarts);
         Stream.of("/var/lib/containerd", "/run/containerd", "/run/docker")
                 .map(Path::of)
-                .forEach(this::addDirectory);
+                .forEach(directory -> addDirectory(directory, () -> HostProbes.write(directory)));
         // Known once the engine has described itself.
         add(
                 WorkCheck.periodic(
@@ -145,13 +147,8 @@ public final class WorkChecks implements AutoCloseable {
         }
     }
 
-    private void addDirectory(Path directory) {
-        add(
-                WorkCheck.periodic(
-                        Kind.STORAGE,
-                        "writing to " + directory,
-                        DEFAULT_INTERVAL,
-                        () -> HostProbes.write(directory)));
+    private void addDirectory(Path directory, WorkCheck.Probe probe) {
+        add(WorkCheck.periodic(Kind.STORAGE, "writing to " + directory, DEFAULT_INTERVAL, probe));
     }
 
     private void add(WorkCheck check) {

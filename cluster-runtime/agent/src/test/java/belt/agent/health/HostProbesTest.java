@@ -34,6 +34,9 @@ class HostProbesTest {
     void writingLeavesNothingAndNamesTheKernelsReason(@TempDir Path directory) throws IOException {
         HostProbes.write(directory);
         HostProbes.write(directory.resolve("absent"));
+        HostProbes.writeToExisting(directory);
+        assertThatThrownBy(() -> HostProbes.writeToExisting(directory.resolve("absent")))
+                .hasMessageContaining("removed");
         assertThat(directory).isEmptyDirectory();
         Path file = Files.createFile(directory.resolve("file"));
         assertThatThrownBy(() -> HostProbes.write(file)).hasMessage("Not a directory");
