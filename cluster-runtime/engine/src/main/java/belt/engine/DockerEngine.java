@@ -212,7 +212,8 @@ public final class DockerEngine implements AutoCloseable {
         NewContainer limited =
                 wanted.withLogDriver(LOG_LIMITS.applyTo(wanted.logDriver(), defaultLogDriver));
         String id =
-                checks.launch(wanted.name(), false, () -> api.post(path, ContainerBody.of(limited))).text("Id");
+                checks.launch(wanted.name(), false, () -> api.post(path, ContainerBody.of(limited)))
+                        .text("Id");
         connect(id, wanted);
         return id;
     }

@@ -34,7 +34,8 @@ public final class EngineChecks {
     }
 
     /// Sends the request that creates or starts a container.
-    JsonObject launch(String container, boolean starts, Request request) throws InterruptedException {
+    JsonObject launch(String container, boolean starts, Request request)
+            throws InterruptedException {
         progress.launching(container);
         try {
             JsonObject reply = request.send();
