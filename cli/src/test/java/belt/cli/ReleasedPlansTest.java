@@ -145,7 +145,7 @@ class ReleasedPlansTest {
         assertThat(world.run().err)
                 .contains(
                         "'belt stop node2'",
-                        "then: ~ machine node2  stop",
+                        "saved: ~ machine node2  stop",
                         "plan.outdated",
                         "belt plan --save p.plan stop node2");
         assertThat(world.takeChanges()).isEmpty();

@@ -26,11 +26,9 @@ record PlanCheck(SavedPlan saved, String file) {
                             + saved.command()
                             + "' in "
                             + file
-                            + " is outdated: it has format "
-                            + saved.format()
-                            + ", without steps to compare",
+                            + " is outdated: it was saved by a release whose plans cannot be verified",
                     saved.lines().stream()
-                            .map(line -> VisibleText.of("then: " + line))
+                            .map(line -> VisibleText.of("saved: " + line))
                             .collect(Collectors.joining("\n")));
         }
     }

@@ -26,7 +26,7 @@ public final class OutdatedNodes {
                         "beltd on %s is older than %s, the oldest version that this belt supports"
                                 .formatted(NameRanges.abbreviate(names), MinimumVersion.TEXT))
                 .withDetail(
-                        "upgrade with belt %s first, reinstall beltd with belt repair, or restore a backup on new machines"
+                        "upgrade with belt %s first; or back up with the old release, then run belt repair or restore a backup on new machines"
                                 .formatted(MinimumVersion.TEXT))
                 .withRemedy("belt repair " + ShellWords.quote(NameRanges.of(names)));
     }
