@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
 public final class WorkChecks implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(WorkChecks.class);
     private static final Duration OFTEN = Duration.ofSeconds(5);
-    private static final Duration DEFAULT_INTERVAL = Duration.ofSeconds(15);
+    private static final Duration DEFAULT_INTERVAL = Duration.ofSeconds(30);
 
     /// Limits the trials that a service with a wrong command causes.
     private static final Duration BETWEEN_TRIALS = Duration.ofSeconds(30);
