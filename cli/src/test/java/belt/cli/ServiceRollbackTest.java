@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import belt.cli.command.Exit;
 import belt.cli.fake.ServedCluster;
 import belt.client.ServiceSummary;
+import belt.client.VolumeClient;
 import belt.core.Deadline;
 import belt.daemon.testkit.FakeMachine;
 import belt.model.ServiceSpec;
@@ -148,6 +149,44 @@ class ServiceRollbackTest {
 
         belt(0, command + " -y --accept-risk expose");
         assertThat(web().spec().labels()).doesNotContainKey("belt.route.1.allow");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                ROLLBACK,
+                "service update --rollback -d shop_web",
+                "undo",
+                "op cancel service/shop_web"
+            })
+    void everyWayBackAsksBeforeItSwitchesToOtherData(String command) throws Exception {
+        ServiceSpec first = deploy(1, "volumes: ['a:/data']");
+        // The delay keeps the update running, so that it can be canceled.
+        belt(
+                0,
+                "service update -y -d --update-delay 1h --mount-rm /data"
+                        + " --mount-add type=volume,source=shop_b,target=/data"
+                        + " --label-add belt.claims=shop_b shop_web");
+        ServiceSpec switched = web().spec();
+        VolumeClient volumes = world.served().nodes().api().volumes();
+        assertThat(
+                        Deadline.in(Duration.ofMinutes(1))
+                                .await(
+                                        Duration.ofMillis(20),
+                                        () ->
+                                                web().updateStatus().isPresent()
+                                                        && volumes.claims().stream()
+                                                                .anyMatch(claim ->
+                                                                        claim.volume()
+                                                                                .equals("shop_b"))))
+                .isTrue();
+
+        belt(10, command + " -y");
+        assertThat(run.err).contains("will no longer see its data in /data", "data-loss");
+        assertThat(web().spec()).isEqualTo(switched);
+
+        belt(0, command + " -y --accept-risk data-loss");
+        assertThat(web().spec().container().mounts()).isEqualTo(first.container().mounts());
     }
 
     @Test

@@ -7,17 +7,14 @@ import belt.model.Edit;
 import belt.model.ServiceSpec;
 import belt.model.exposure.Entrances;
 import belt.model.route.Route;
-import belt.operations.applications.stack.ImageSecrets;
 import belt.operations.applications.stack.MetadataAccess;
-import belt.operations.applications.stack.RollbackChecks;
 import belt.operations.applications.stack.RouteExposure;
 import belt.operations.applications.stack.ServiceStep;
 import belt.operations.applications.stack.StackPlan;
 import java.util.List;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
-/// Asks before a command for single services, `belt undo`, `belt op cancel` or a removal makes a service reachable by more clients.
+/// Asks before a command for single services, `belt undo` or a removal makes a service reachable by more clients.
 public final class ExposureGuard {
     private ExposureGuard() {}
 
@@ -70,27 +67,5 @@ public final class ExposureGuard {
             RouteExposure.confirm(
                     plan.openedRoutes(List.of(), expected, client.services()::list), call.risks());
         }
-    }
-
-    /// Asks for the same consent as `belt service rollback`.
-    ///
-    /// @param current null if the service is recreated
-    /// @param restored null if the service is removed
-    public static void confirm(
-            Call call,
-            ClusterClient client,
-            @Nullable ServiceSpec current,
-            @Nullable ServiceSpec restored) {
-        if (current != null && restored != null) {
-            RollbackChecks.checkPorts(current, restored, call.risks()::accept);
-        }
-        if (restored != null) {
-            new ImageSecrets(client).confirm(current, restored, call.risks()::accept);
-        }
-        RollbackChecks.checkRoutes(
-                client,
-                current == null ? List.of() : List.of(current),
-                restored == null ? List.of() : List.of(restored),
-                call.risks()::accept);
     }
 }

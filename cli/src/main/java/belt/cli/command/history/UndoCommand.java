@@ -6,6 +6,7 @@ import belt.cli.command.Execution;
 import belt.cli.command.ExposureGuard;
 import belt.cli.command.Opt;
 import belt.cli.command.RelocationGuard;
+import belt.cli.command.RevertGuard;
 import belt.cli.command.Spec;
 import belt.cli.command.node.Quorum;
 import belt.cli.command.stack.RollbackRun;
@@ -80,7 +81,7 @@ final class UndoCommand implements Command {
                 .showing(call.out()::applied)
                 .guarded(guard::confirm)
                 .guarded(() -> confirmRisks(call, client, undo.entry()))
-                .guarded(() -> confirmExposure(call, client, undo.entry(), history))
+                .guarded(() -> confirmRevert(call, client, undo.entry(), history))
                 .asking(
                         "Undo change %d, '%s' by %s?"
                                 .formatted(
@@ -95,11 +96,11 @@ final class UndoCommand implements Command {
                 });
     }
 
-    private static void confirmExposure(
+    private static void confirmRevert(
             Call call, ClusterClient client, HistoryEntry entry, List<HistoryEntry> history) {
         if (entry.edit() instanceof Edit.OfService edit) {
             ServiceSpec before = edit.before();
-            ExposureGuard.confirm(call, client, edit.after(), before);
+            RevertGuard.confirm(call, client, edit.after(), before);
             if (before != null) {
                 ExposureGuard.confirmRestoredRoutes(
                         call,

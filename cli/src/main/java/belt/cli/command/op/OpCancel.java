@@ -3,13 +3,17 @@ package belt.cli.command.op;
 import belt.cli.command.Call;
 import belt.cli.command.Command;
 import belt.cli.command.Execution;
-import belt.cli.command.ExposureGuard;
+import belt.cli.command.RelocationGuard;
+import belt.cli.command.RevertGuard;
 import belt.cli.command.Spec;
 import belt.cli.output.Result;
 import belt.client.ClusterClient;
 import belt.client.ServiceSummary;
 import belt.core.BeltException;
+import belt.model.ServiceSpec;
 import belt.operations.access.api.Apis;
+import belt.operations.applications.relocation.Forecast;
+import belt.operations.applications.relocation.Relocation;
 import belt.operations.applications.service.TaskLimit;
 import belt.operations.membership.MembershipWiring;
 import belt.operations.membership.tracking.ClusterOperation;
@@ -20,6 +24,7 @@ import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.plan.Phrase;
 import belt.operations.workspace.plan.PlannedChange;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /// `belt op cancel`.
@@ -65,7 +70,9 @@ final class OpCancel implements Command {
             Optional<ServiceSummary> service = client.services().find(serviceOf(operation));
             service.flatMap(ServiceSummary::previousSpec)
                     .ifPresent(spec -> TaskLimit.check(client, List.of(spec)));
-            service.ifPresent(seen -> confirmExposure(call, client, seen));
+            service.ifPresent(seen -> {
+                var _ = confirmRollback(call, client, seen);
+            });
         }
         return Execution.of(call, planned(operation))
                 .run(() -> {
@@ -82,8 +89,9 @@ final class OpCancel implements Command {
             call.prompt().confirm("Roll back the update of " + service + "?");
             ClusterClient client = apis.manager().client();
             ServiceSummary seen = client.services().require(service);
-            confirmExposure(call, client, seen);
+            RelocationGuard guard = confirmRollback(call, client, seen);
             client.services().rollback(seen);
+            guard.reassignClaims();
             call.out().next("belt op attach " + operation.id());
         } else if (operation.state().active()) {
             records.cancel(operation);
@@ -101,10 +109,19 @@ final class OpCancel implements Command {
         }
     }
 
-    private static void confirmExposure(Call call, ClusterClient client, ServiceSummary service) {
-        service.previousSpec()
-                .ifPresent(
-                        previous -> ExposureGuard.confirm(call, client, service.spec(), previous));
+    private static RelocationGuard confirmRollback(
+            Call call, ClusterClient client, ServiceSummary service) {
+        ServiceSpec previous = service.previousSpec().orElse(null);
+        if (previous == null) {
+            return new RelocationGuard(call, Relocation.NONE); // the leader refuses
+        }
+        ServiceSpec restored = previous.restoredOver(service.spec());
+        RevertGuard.confirm(call, client, service.spec(), restored);
+        var guard =
+                new RelocationGuard(
+                        call, Forecast.ofServices(client, Map.of(service.id(), restored)));
+        guard.confirmUpdate();
+        return guard;
     }
 
     private static PlannedChange planned(ClusterOperation operation) {

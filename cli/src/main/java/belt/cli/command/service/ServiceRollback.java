@@ -4,6 +4,7 @@ import belt.cli.command.Call;
 import belt.cli.command.Command;
 import belt.cli.command.Execution;
 import belt.cli.command.Opt;
+import belt.cli.command.RevertGuard;
 import belt.cli.command.Spec;
 import belt.client.ClientProblem;
 import belt.client.ClusterClient;
@@ -13,13 +14,8 @@ import belt.core.StackLabel;
 import belt.model.Dialect;
 import belt.model.ServiceSpec;
 import belt.model.UpdateStatus;
-import belt.operations.applications.service.ForeignWriters;
-import belt.operations.applications.stack.RollbackChecks;
 import belt.operations.applications.stack.StackProblem;
-import belt.operations.workspace.invocation.Risk;
 import belt.operations.workspace.plan.PlannedChange;
-import java.util.List;
-import java.util.function.BiConsumer;
 
 /// `belt service rollback`, and the work of `belt service update --rollback`.
 final class ServiceRollback implements Command {
@@ -55,31 +51,15 @@ final class ServiceRollback implements Command {
             return refuse(call, seen);
         }
         ServiceSpec restored = seen.previousSpec().orElseThrow().restoredOver(seen.spec());
-        // Docker does not stop for the data of other services.
-        boolean guarded = seen.spec().dialect() == Dialect.COMPOSE;
-        BiConsumer<String, Risk> risks =
-                (text, risk) -> {
-                    if (guarded || risk == Risk.EXPOSE) {
-                        call.risks().acceptByName(text, risk);
-                    } else {
-                        call.out().warn(text);
-                    }
-                };
+        boolean inProject = seen.spec().dialect() == Dialect.COMPOSE;
         return new ServiceChange(call, client, seen, restored)
                 .run(
                         detach,
                         () -> {
                             if (restored.equals(seen.spec())) {
-                                reportNoChange(call, seen, guarded && requireChange);
+                                reportNoChange(call, seen, inProject && requireChange);
                             }
-                            new ForeignWriters(client, call.out()).check(List.of(restored));
-                            RollbackChecks.checkService(client, seen.spec(), restored, risks);
-                            // Docker has no protected routes, so this check stops any service.
-                            RollbackChecks.checkRoutes(
-                                    client,
-                                    List.of(seen.spec()),
-                                    List.of(restored),
-                                    call.risks()::acceptByName);
+                            RevertGuard.confirm(call, client, seen.spec(), restored);
                             explainScope(call, seen);
                         },
                         () -> client.services().rollback(seen));

@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// Checks of earlier specs, for the rollback of both a release and a single service.
 public final class RollbackChecks {
@@ -25,11 +26,12 @@ public final class RollbackChecks {
 
     /// Checks the rollback of one service. The leader checks its secrets, configs, networks and routes.
     ///
+    /// @param current null if the service is recreated
     /// @param risks receives a description of each risk, and throws if the operator does not accept it
     /// @throws BeltException.Refused if the restored spec could not run
     public static void checkService(
             ClusterClient manager,
-            ServiceSpec current,
+            @Nullable ServiceSpec current,
             ServiceSpec restored,
             BiConsumer<String, Risk> risks) {
         ClaimPlan.checkRollback(manager, restored);
@@ -47,12 +49,14 @@ public final class RollbackChecks {
             throw new BeltException.Refused(
                             StackProblem.CANNOT_RESTORE,
                             "cannot roll back service %s: no node has the image %s"
-                                    .formatted(current.name(), missing.get()))
+                                    .formatted(restored.name(), missing.get()))
                     .withRemedy("belt image ls");
         }
-        DataChanges.describe(manager, DataChange.between(current, restored))
-                .ifPresent(text -> risks.accept(text, Risk.DATA_LOSS));
-        checkPorts(current, restored, risks);
+        if (current != null) {
+            DataChanges.describe(manager, DataChange.between(current, restored))
+                    .ifPresent(text -> risks.accept(text, Risk.DATA_LOSS));
+            checkPorts(openedPorts(current, restored).toList(), risks);
+        }
         new ImageSecrets(manager).confirm(current, restored, risks);
     }
 
@@ -67,12 +71,6 @@ public final class RollbackChecks {
                 .flatMap(step -> step.deployed().stream())
                 .forEach(
                         restored -> secrets.confirm(current.get(restored.name()), restored, risks));
-    }
-
-    /// Checks the ports of one service that returns to an earlier spec.
-    public static void checkPorts(
-            ServiceSpec current, ServiceSpec restored, BiConsumer<String, Risk> risks) {
-        checkPorts(openedPorts(current, restored).toList(), risks);
     }
 
     /// @param opened the ports that become public
