@@ -293,6 +293,8 @@ public final class Convergence {
         /// Whether its update was paused at every look, the first one too.
         private boolean pausedBefore = true;
 
+        private boolean sawUpdate;
+
         private String last = "no manager has responded";
 
         /// When the controller of groups was last seen at work, or first looked for.
@@ -350,7 +352,14 @@ public final class Convergence {
             boolean complete = tasks.isComplete() && !isUpdating(now);
             boolean stableBefore =
                     complete && !tasks.runningSince().plus(monitor(now)).isAfter(begun);
-            boolean stableNow = stable.holds(complete, monitor(now));
+            sawUpdate |= isUpdating(now);
+            Duration left =
+                    now.updateStatus()
+                            .filter(_ -> sawUpdate)
+                            .map(UpdateStatus::completedAt)
+                            .map(end -> unwatched(monitor(now), tasks.runningSince(), end))
+                            .orElse(monitor(now));
+            boolean stableNow = stable.holds(complete, left);
             // A dependency only has to be running: the service that waits for it may be the fix.
             boolean looping =
                     !stableInLoop.holds(complete, LOOP_MONITOR)
@@ -491,6 +500,12 @@ public final class Convergence {
                         .map(TaskSummary::slot)
                         .distinct()
                         .count();
+    }
+
+    /// The part of the monitor time for which the leader had not watched the tasks when it completed their update.
+    static Duration unwatched(Duration monitor, Instant runningSince, Instant completedAt) {
+        long watched = Duration.between(runningSince, completedAt).toMillis();
+        return monitor.minusMillis(Math.clamp(watched, 0, monitor.toMillis()));
     }
 
     private static Duration monitor(ServiceSummary service) {

@@ -19,11 +19,24 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class ConvergenceTest {
+    @Test
+    void theTimeForWhichTheLeaderWatchedAnUpdateIsNotWaitedAgain() {
+        Duration monitor = Duration.ofSeconds(5);
+        Instant running = Instant.parse("2026-01-01T00:00:00Z");
+        assertThat(Convergence.unwatched(monitor, running, running.plusSeconds(5))).isZero();
+        assertThat(Convergence.unwatched(monitor, running, running.plusSeconds(60))).isZero();
+        assertThat(Convergence.unwatched(monitor, running, running.plusSeconds(2))).hasSeconds(3);
+        // A task that was restarted afterward has not been watched at all.
+        assertThat(Convergence.unwatched(monitor, running, running.minusSeconds(9)))
+                .isEqualTo(monitor);
+    }
+
     @ParameterizedTest
     @CsvSource({
         "'', 6000",
