@@ -57,6 +57,10 @@ final class ApiRequests {
         return new ApiRequests(wire, policy, Map.of(Deployment.HEADER, deployment.text()));
     }
 
+    boolean hasJustResponded() {
+        return wire.hasJustResponded();
+    }
+
     Duration timeout() {
         return wire.timeout();
     }

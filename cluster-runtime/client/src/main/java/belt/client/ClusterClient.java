@@ -72,6 +72,11 @@ public final class ClusterClient implements AutoCloseable {
         return new ClusterClient(api.within(deployment));
     }
 
+    /// Whether the node has served a request within the last second, and has not been unavailable since.
+    public boolean hasJustResponded() {
+        return api.hasJustResponded();
+    }
+
     /// The command's `--timeout`.
     public Duration timeout() {
         return api.timeout();

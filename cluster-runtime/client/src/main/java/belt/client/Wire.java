@@ -30,6 +30,7 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -64,12 +65,18 @@ final class Wire implements AutoCloseable {
     private static final int MAX_MANAGERS = 3;
     private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(15);
 
+    private static final Duration RECENT = Duration.ofSeconds(1);
+
     private final Credentials credentials;
     private final InetSocketAddress address;
     private final Route route;
     private final Patience usual;
     private final String command;
     private final Deque<Idle> idle;
+
+    /// Until when the node's last response shows that it works.
+    private final AtomicReference<Deadline> responsive;
+
     private final @Nullable Supplier<Wire> manager;
 
     /// @param command sent with changes, for the cluster's history; empty for none
@@ -86,6 +93,7 @@ final class Wire implements AutoCloseable {
         this.address = new InetSocketAddress(host, port);
         this.usual = usual;
         this.idle = new ArrayDeque<>();
+        this.responsive = new AtomicReference<>(Deadline.in(Duration.ZERO));
         this.manager = null;
     }
 
@@ -99,6 +107,7 @@ final class Wire implements AutoCloseable {
         this.usual = node.usual;
         this.command = node.command;
         this.idle = node.idle;
+        this.responsive = node.responsive;
         this.manager = manager;
     }
 
@@ -107,8 +116,11 @@ final class Wire implements AutoCloseable {
         Wire asked = this;
         for (int attempt = 1; ; attempt++) {
             try {
-                return request.apply(asked);
+                T response = request.apply(asked);
+                asked.responsive.set(Deadline.in(RECENT));
+                return response;
             } catch (BeltException.Unreachable e) {
+                asked.responsive.set(Deadline.in(Duration.ZERO));
                 Supplier<Wire> next = asked.manager;
                 if (next == null || attempt == MAX_MANAGERS || !ApiFailure.isNoManager(e)) {
                     throw e;
@@ -116,6 +128,10 @@ final class Wire implements AutoCloseable {
                 asked = next.get();
             }
         }
+    }
+
+    boolean hasJustResponded() {
+        return !Objects.requireNonNull(responsive.get()).passed();
     }
 
     Duration timeout() {

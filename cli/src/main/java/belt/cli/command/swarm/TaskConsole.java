@@ -123,7 +123,9 @@ public final class TaskConsole {
     /// The API of the node that has the task's container.
     public static ClusterClient node(Call call, TaskSummary task) throws InterruptedException {
         Apis apis = call.apis();
-        return apis.ofNode(apis.recentManager().nodes().require(task.nodeId()));
+        ClusterClient manager = apis.recentManager();
+        NodeSummary node = manager.nodes().require(task.nodeId());
+        return apis.ofNode(node, apis.machineNodes(manager, List.of(node.hostname())));
     }
 
     /// Names the cause if a request for a container has failed because its node is down. The request is worth trying first: a node that has
@@ -177,8 +179,7 @@ public final class TaskConsole {
     private static int run(Call call, TaskSummary task, List<String> words, boolean terminal)
             throws InterruptedException {
         Apis apis = call.apis();
-        Machine machine =
-                apis.requireMachine(apis.manager().client().nodes().require(task.nodeId()));
+        Machine machine = apis.requireMachine(apis.recentManager().nodes().require(task.nodeId()));
         Optional<DockerCli> cli = DockerCli.find(call);
         return new AttachedDocker(call, apis, machine)
                 .run(

@@ -214,7 +214,7 @@ public final class Apis implements Connections.Kept {
         return failover.manager();
     }
 
-    /// Like {@link #manager}, but without a new search if one has just succeeded. For a series of requests that change no machine.
+    /// Like {@link #manager}, but without a new search while the last manager keeps responding. For a series of requests that change no machine.
     public ClusterClient recentManager() throws InterruptedException {
         return failover.recentManager();
     }

@@ -4,9 +4,7 @@ import belt.client.ClientProblem;
 import belt.client.ClusterClient;
 import belt.core.BeltException;
 import belt.core.CoreProblem;
-import belt.core.Deadline;
 import belt.operations.access.api.Apis.Reached;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -15,13 +13,9 @@ import org.jspecify.annotations.Nullable;
 
 /// Provides manager clients that survive a demotion or a leader election. Any thread may call it: its only state is one volatile reference.
 final class ManagerFailover {
-    private static final Duration RECENT = Duration.ofSeconds(1);
-
-    private record Recent(ClusterClient client, Deadline until) {}
-
     private final ManagerChoice choice;
     private final Polling polling;
-    private volatile @Nullable Recent recent;
+    private volatile @Nullable ClusterClient recent;
 
     ManagerFailover(ManagerChoice choice, Polling polling) {
         this.choice = choice;
@@ -33,14 +27,14 @@ final class ManagerFailover {
         Reached found = choice.searchManager();
         ClusterClient client = withFallback(found, List.of());
         if (found.decides()) {
-            recent = new Recent(client, Deadline.in(RECENT));
+            recent = client;
         }
         return new Reached(found.machine(), client, found.standing());
     }
 
     ClusterClient recentManager() throws InterruptedException {
-        Recent known = recent;
-        return known == null || known.until().passed() ? manager().client() : known.client();
+        ClusterClient known = recent;
+        return known != null && known.hasJustResponded() ? known : manager().client();
     }
 
     void changeThroughElections(String what, Consumer<ClusterClient> change)
