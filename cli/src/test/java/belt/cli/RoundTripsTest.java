@@ -81,6 +81,22 @@ class RoundTripsTest {
                 "compose up -d");
     }
 
+    @Test
+    void ofListingAProject() throws IOException {
+        writeProject(20, "web#: {build: app}");
+        StoredBuilds.store(cluster, 1);
+        cluster.belt("compose up -d");
+        var requests = new CopyOnWriteArrayList<String>();
+        cluster.hosts().observe(requests::add);
+
+        assertThat(cluster.belt("compose ps -q").out).hasLineCount(20);
+
+        // The leader relays the requests for the containers.
+        requests.removeIf(
+                request -> request.equals(PING) || request.startsWith("GET /containers/"));
+        assertThat(requests).hasSize(4);
+    }
+
     private static String pair(String image, String settings) {
         return PAIR.replace("IMAGE", image).replace("SETTINGS", settings);
     }

@@ -13,6 +13,7 @@ import belt.client.ClusterClient;
 import belt.client.ContainerDetails;
 import belt.client.NodeSummary;
 import belt.client.ServiceSummary;
+import belt.client.TaskSamples;
 import belt.client.TaskSummary;
 import belt.model.ContainerStatus;
 import belt.model.NodeState;
@@ -32,6 +33,8 @@ import org.jspecify.annotations.Nullable;
 
 /// `belt compose ps`.
 final class ComposePs implements Command {
+    private record Listed(ServiceSummary service, TaskSummary task) {}
+
     private record Row(
             String name,
             String service,
@@ -84,11 +87,13 @@ final class ComposePs implements Command {
                 manager.nodes().list().stream()
                         .collect(Collectors.toMap(NodeSummary::id, node -> node));
         var pages = new Pages<>(call.out(), view(), call.find(format));
-        var rows = new ArrayList<Row>();
+        var listed = new ArrayList<Listed>();
         var names = new LinkedHashSet<String>();
-        for (ServiceSummary service : project.services(call, manager)) {
+        List<ServiceSummary> selected = project.services(call, manager);
+        TaskSamples samples = manager.tasks().samples(selected, Map.of());
+        for (ServiceSummary service : selected) {
             Iterator<TaskSummary> tasks =
-                    DeployedProject.tasks(manager, service)
+                    DeployedProject.tasks(samples, service)
                             .filter(task ->
                                     call.get(status).isEmpty()
                                             ? call.has(all) || !task.state().terminal()
@@ -100,32 +105,47 @@ final class ComposePs implements Command {
                 names.add(deployed.key(service));
             }
             while (!call.has(services) && tasks.hasNext()) {
-                TaskSummary task = tasks.next();
-                rows.add(row(deployed, service, task, nodes.get(task.nodeId())));
-                if (rows.size() == ServiceSummary.MAX_LISTED_TASKS) {
-                    pages.add(rows);
-                    rows.clear();
+                listed.add(new Listed(service, tasks.next()));
+                if (listed.size() == ServiceSummary.MAX_LISTED_TASKS) {
+                    pages.add(rows(deployed, listed, nodes));
+                    listed.clear();
                 }
             }
         }
         if (call.has(services)) {
             names.forEach(call.out()::line);
         } else {
-            pages.add(rows);
+            pages.add(rows(deployed, listed, nodes));
             pages.end();
         }
         return Exit.DONE;
     }
 
+    private static List<Row> rows(
+            DeployedProject deployed, List<Listed> listed, Map<String, NodeSummary> nodes)
+            throws InterruptedException {
+        Map<String, ContainerDetails> containers =
+                deployed.containers(listed.stream().map(Listed::task).toList());
+        return listed.stream()
+                .map(each ->
+                        row(
+                                deployed,
+                                each,
+                                nodes.get(each.task().nodeId()),
+                                containers.get(each.task().id())))
+                .toList();
+    }
+
     private static Row row(
             DeployedProject deployed,
-            ServiceSummary service,
-            TaskSummary task,
-            @Nullable NodeSummary node)
-            throws InterruptedException {
+            Listed listed,
+            @Nullable NodeSummary node,
+            @Nullable ContainerDetails inspected) {
+        ServiceSummary service = listed.service();
+        TaskSummary task = listed.task();
         ContainerStatus container = task.status().container();
         int reported = container == null ? 0 : container.exitCode();
-        Optional<ContainerDetails> details = deployed.findContainer(task);
+        Optional<ContainerDetails> details = Optional.ofNullable(inspected);
         return new Row(
                 service.name() + "." + TaskName.slotOf(task),
                 deployed.key(service),

@@ -41,7 +41,6 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -103,7 +102,8 @@ public final class DeployedProject {
                 .toList();
     }
 
-    private static Stream<TaskSummary> tasks(TaskSamples samples, ServiceSummary service) {
+    /// As {@link #tasks(ClusterClient, ServiceSummary)}, for services that share their requests.
+    public static Stream<TaskSummary> tasks(TaskSamples samples, ServiceSummary service) {
         return StreamSupport.stream(samples.pages(service).spliterator(), false)
                 .flatMap(page -> newest(page, service).stream());
     }
@@ -170,13 +170,9 @@ public final class DeployedProject {
                 .collect(Collectors.toSet());
     }
 
-    /// Asks the task's node; empty if the task is neither running nor interrupted, or the node cannot tell.
-    public Optional<ContainerDetails> findContainer(TaskSummary task) throws InterruptedException {
-        return Optional.ofNullable(containers(List.of(task)).get(task.id()));
-    }
-
-    /// Inspects the containers of running and interrupted tasks concurrently, and returns them by task id.
-    private Map<String, ContainerDetails> containers(List<TaskSummary> tasks)
+    /// Inspects the containers of running and interrupted tasks concurrently, and returns them by task id. Those whose node
+    /// cannot tell are missing.
+    public Map<String, ContainerDetails> containers(List<TaskSummary> tasks)
             throws InterruptedException {
         List<TaskSummary> running =
                 tasks.stream()
@@ -189,32 +185,10 @@ public final class DeployedProject {
             return Map.of();
         }
         ClusterClient manager = manager();
-        var nodes = new NodeIndex(manager);
-        nodes.read(running.stream().map(TaskSummary::nodeId).toList());
-        MachineNodes machines =
-                apis.machineNodes(
-                        manager,
-                        running.stream()
-                                .flatMap(task -> nodes.find(task.nodeId()).stream())
-                                .map(NodeSummary::hostname)
-                                .distinct()
-                                .toList());
         var outcomes = new HashMap<>(inspectThroughLeader(manager, running));
-        var jobs = new ArrayList<Fanout.Job<ContainerDetails>>();
-        for (TaskSummary task : running) {
-            nodes.find(task.nodeId())
-                    .filter(node -> node.state() != NodeState.DOWN)
-                    .filter(_ -> !outcomes.containsKey(task.id()))
-                    .ifPresent(node ->
-                            jobs.add(
-                                    new Fanout.Job<>(
-                                            task.id(),
-                                            () ->
-                                                    apis.ofNode(node, machines)
-                                                            .ask(NodeQuery.container(task)))));
-        }
-        new Fanout(ClusterClient.MAX_CONCURRENT_REQUESTS)
-                .run(jobs)
+        inspectDirectly(
+                        manager,
+                        running.stream().filter(task -> !outcomes.containsKey(task.id())).toList())
                 .forEach(outcome -> outcomes.put(outcome.node(), outcome));
         var containers = new HashMap<String, ContainerDetails>();
         outcomes.forEach((task, outcome) -> {
@@ -227,25 +201,53 @@ public final class DeployedProject {
         return containers;
     }
 
-    /// Returns the responses by task ID, without those that did not reach the leader. A single node is cheaper to ask directly.
+    /// Each outcome is named by its task's ID.
+    private List<Outcome<ContainerDetails>> inspectDirectly(
+            ClusterClient manager, List<TaskSummary> tasks) throws InterruptedException {
+        if (tasks.isEmpty()) {
+            return List.of();
+        }
+        var nodes = new NodeIndex(manager);
+        nodes.read(tasks.stream().map(TaskSummary::nodeId).toList());
+        MachineNodes machines =
+                apis.machineNodes(
+                        manager,
+                        tasks.stream()
+                                .flatMap(task -> nodes.find(task.nodeId()).stream())
+                                .map(NodeSummary::hostname)
+                                .distinct()
+                                .toList());
+        var jobs = new ArrayList<Fanout.Job<ContainerDetails>>();
+        for (TaskSummary task : tasks) {
+            nodes.find(task.nodeId())
+                    .filter(node -> node.state() != NodeState.DOWN)
+                    .ifPresent(node ->
+                            jobs.add(
+                                    new Fanout.Job<>(
+                                            task.id(),
+                                            () ->
+                                                    apis.ofNode(node, machines)
+                                                            .ask(NodeQuery.container(task)))));
+        }
+        return new Fanout(ClusterClient.MAX_CONCURRENT_REQUESTS).run(jobs);
+    }
+
+    /// Returns the responses by task ID, without those that did not reach the leader.
     private static Map<String, Outcome<ContainerDetails>> inspectThroughLeader(
             ClusterClient manager, List<TaskSummary> tasks) {
+        var questions = new HashMap<String, SessionClient.Question<ContainerDetails>>();
+        tasks.forEach(task ->
+                questions.put(
+                        task.id(),
+                        new SessionClient.Question<>(task.nodeId(), NodeQuery.container(task))));
         var outcomes = new HashMap<String, Outcome<ContainerDetails>>();
-        if (tasks.stream().map(TaskSummary::nodeId).distinct().count() > 1) {
-            var questions = new HashMap<String, SessionClient.Question<ContainerDetails>>();
-            tasks.forEach(task ->
-                    questions.put(
-                            task.id(),
-                            new SessionClient.Question<>(
-                                    task.nodeId(), NodeQuery.container(task))));
-            manager.sessions()
-                    .ask(questions, Duration.ofSeconds(5))
-                    .forEach((task, answer) -> outcomes.put(task, answer.outcome()));
-            outcomes.values()
-                    .removeIf(outcome ->
-                            outcome instanceof Outcome.Failed<ContainerDetails>(_, var problem)
-                                    && problem.code() == ClientProblem.UNREACHABLE);
-        }
+        manager.sessions()
+                .ask(questions, Duration.ofSeconds(5))
+                .forEach((task, answer) -> outcomes.put(task, answer.outcome()));
+        outcomes.values()
+                .removeIf(outcome ->
+                        outcome instanceof Outcome.Failed<ContainerDetails>(_, var problem)
+                                && problem.code() == ClientProblem.UNREACHABLE);
         return outcomes;
     }
 
