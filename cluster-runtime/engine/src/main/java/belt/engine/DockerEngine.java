@@ -146,20 +146,24 @@ public final class DockerEngine implements AutoCloseable {
     /// @throws BeltException.OperationFailed if the registry does not have it or cannot be reached
     public void pull(String reference, @Nullable Secret credentials) throws InterruptedException {
         checks.progress().pulling(reference);
+        InterruptedException interrupt;
+        boolean abandoned;
         try {
             download(reference, credentials);
+            return;
         } catch (InterruptedException e) {
-            if (checks.progress().end()) {
-                throw e;
-            }
-            throw new BeltException.OperationFailed(
-                    EngineProblem.PULL,
-                    "the pull of image %s made no progress for %d minutes"
-                            .formatted(reference, StartProgress.ABANDONED.toMinutes()),
-                    e);
+            interrupt = e;
         } finally {
-            var _ = checks.progress().end();
+            abandoned = !checks.progress().pulled();
         }
+        if (!abandoned) {
+            throw interrupt;
+        }
+        throw new BeltException.OperationFailed(
+                EngineProblem.PULL,
+                "the pull of image %s made no progress for %d minutes"
+                        .formatted(reference, StartProgress.ABANDONED.toMinutes()),
+                interrupt);
     }
 
     private void download(String reference, @Nullable Secret credentials)

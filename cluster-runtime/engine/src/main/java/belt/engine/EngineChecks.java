@@ -47,12 +47,19 @@ public final class EngineChecks {
             startDoubted.set(true);
             throw e;
         } finally {
-            var _ = progress.end();
+            progress.launched();
         }
     }
 
     StartProgress progress() {
         return progress;
+    }
+
+    /// Notes that a task waits for its image.
+    ///
+    /// @return what ends the wait
+    public Runnable awaitingImage() {
+        return progress.awaitingImage();
     }
 
     /// Why a task's start hangs; empty if none does. Ends the pulls that have been stuck for minutes.

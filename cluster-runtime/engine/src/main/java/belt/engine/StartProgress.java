@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
 
 /// The requests to the engine on which tasks' starts are waiting. Each thread has at most one, and ends it itself. Thread-safe.
@@ -19,6 +20,9 @@ final class StartProgress {
     private final LongSupplier nanoTime;
     private final Map<Thread, Begun> launches = new ConcurrentHashMap<>();
     private final Map<Thread, Begun> pulls = new ConcurrentHashMap<>();
+
+    /// The pulls of builds and of background copies hold up no task.
+    private final AtomicInteger tasksWithoutImage = new AtomicInteger();
 
     /// Counts for all pulls, because the engine queues their layers.
     private volatile long pulledNanos;
@@ -37,14 +41,29 @@ final class StartProgress {
         pulls.put(Thread.currentThread(), new Begun(image, nanoTime.getAsLong()));
     }
 
+    /// @return what ends the wait
+    Runnable awaitingImage() {
+        tasksWithoutImage.incrementAndGet();
+        return tasksWithoutImage::decrementAndGet;
+    }
+
     void pullAdvanced() {
         pulledNanos = nanoTime.getAsLong();
     }
 
-    /// @return false if the request was an abandoned pull, whose thread has been interrupted
-    synchronized boolean end() {
-        return launches.remove(Thread.currentThread()) != null
-                || pulls.remove(Thread.currentThread()) != null;
+    void launched() {
+        launches.remove(Thread.currentThread());
+    }
+
+    /// Ends a pull, and withdraws the interrupt if it was abandoned.
+    ///
+    /// @return false if it was abandoned
+    synchronized boolean pulled() {
+        if (pulls.remove(Thread.currentThread()) != null) {
+            return true;
+        }
+        var _ = Thread.interrupted();
+        return false;
     }
 
     boolean isLaunchSlow() {
@@ -59,7 +78,8 @@ final class StartProgress {
                 .map(each -> "the engine hangs while it starts container " + each.subject())
                 .or(() ->
                         pulls.values().stream()
-                                .filter(each -> isStalled(each, STUCK))
+                                .filter(each ->
+                                        tasksWithoutImage.get() > 0 && isStalled(each, STUCK))
                                 .findAny()
                                 .map(each ->
                                         "the pull of " + each.subject() + " makes no progress"));

@@ -22,7 +22,7 @@ class StartProgressTest {
         assertThat(progress.findStuck()).isEmpty();
         pass(StartProgress.STUCK);
         assertThat(progress.findStuck().orElseThrow()).contains("web.1");
-        assertThat(progress.end()).isTrue();
+        progress.launched();
         assertThat(progress.findStuck()).isEmpty();
     }
 
@@ -30,6 +30,7 @@ class StartProgressTest {
     void aPullMayTakeAnyTimeWhileOneAdvances() {
         pass(StartProgress.ABANDONED);
         progress.pulling("large");
+        var _ = progress.awaitingImage();
         for (int minute = 0; minute < 60; minute++) {
             pass(Duration.ofSeconds(30));
             progress.abandonStalledPulls();
@@ -37,21 +38,25 @@ class StartProgressTest {
             progress.pullAdvanced();
         }
         assertThat(progress.isLaunchSlow()).isFalse();
-        assertThat(progress.end()).isTrue();
+        assertThat(progress.pulled()).isTrue();
     }
 
     @Test
-    void aStalledPullIsNamedAndLaterInterrupted() {
+    void aStalledPullIsNamedWhileATaskWaitsAndIsLaterInterrupted() {
         progress.pulling("shop/web");
         pass(StartProgress.STUCK);
         progress.abandonStalledPulls();
+        assertThat(progress.findStuck()).isEmpty();
+        Runnable waited = progress.awaitingImage();
         assertThat(progress.findStuck().orElseThrow()).contains("shop/web");
+        waited.run();
+        assertThat(progress.findStuck()).isEmpty();
         assertThat(Thread.interrupted()).isFalse();
 
         pass(StartProgress.ABANDONED);
         progress.abandonStalledPulls();
-        assertThat(Thread.interrupted()).isTrue();
-        assertThat(progress.end()).isFalse();
-        assertThat(progress.findStuck()).isEmpty();
+        assertThat(Thread.currentThread().isInterrupted()).isTrue();
+        assertThat(progress.pulled()).isFalse();
+        assertThat(Thread.interrupted()).isFalse();
     }
 }

@@ -52,10 +52,13 @@ final class ImagePulls {
         } finally {
             lock.unlock();
         }
+        Runnable waited = engine.checks().awaitingImage();
         try {
             return pull.get();
         } catch (ExecutionException e) {
             throw new BeltException.Bug("the pull of image " + image + " ended badly", e);
+        } finally {
+            waited.run();
         }
     }
 

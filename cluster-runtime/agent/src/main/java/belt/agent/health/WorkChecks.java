@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -72,7 +73,8 @@ public final class WorkChecks implements AutoCloseable {
                         engine::takeStartDoubt,
                         engine::started,
                         engine::tryStart));
-        addOutcome(Kind.TASK_START, "starting a task in time", engine::checkStarts);
+        addOutcome(
+                Kind.TASK_START, "starting a task in time", engine::checkStarts, engine::started);
         Stream.of("/var/lib/containerd", "/run/containerd", "/run/docker")
                 .map(Path::of)
                 .forEach(directory -> addDirectory(directory, () -> HostProbes.write(directory)));
@@ -98,7 +100,7 @@ public final class WorkChecks implements AutoCloseable {
 
     /// @param trouble why the kernel lacks the node's network state; empty if it has it. Must not block
     public void addNetworks(Supplier<String> trouble) {
-        addOutcome(Kind.NETWORK_STATE, "programming the kernel", trouble);
+        addOutcome(Kind.NETWORK_STATE, "programming the kernel", trouble, () -> 0);
         add(
                 WorkCheck.periodic(
                         Kind.NAMES,
@@ -108,14 +110,15 @@ public final class WorkChecks implements AutoCloseable {
     }
 
     /// Checks a job by its real work.
-    private void addOutcome(Kind kind, String job, Supplier<String> trouble) {
+    private void addOutcome(
+            Kind kind, String job, Supplier<String> trouble, LongSupplier successes) {
         add(
                 new WorkCheck(
                         kind,
                         job,
                         OFTEN,
                         () -> !trouble.get().isEmpty(),
-                        () -> 0,
+                        successes,
                         () -> requireNone(trouble.get())));
     }
 
