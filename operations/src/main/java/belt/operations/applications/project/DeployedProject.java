@@ -235,15 +235,23 @@ public final class DeployedProject {
     /// Returns the responses by task ID, without those that did not reach the leader.
     private static Map<String, Outcome<ContainerDetails>> inspectThroughLeader(
             ClusterClient manager, List<TaskSummary> tasks) {
-        var questions = new HashMap<String, SessionClient.Question<ContainerDetails>>();
-        tasks.forEach(task ->
-                questions.put(
-                        task.id(),
-                        new SessionClient.Question<>(task.nodeId(), NodeQuery.container(task))));
+        // A node answers all questions of a request at once, so it gets only some in each.
+        var asked = new HashMap<String, Integer>();
+        var rounds = new TreeMap<Integer, Map<String, SessionClient.Question<ContainerDetails>>>();
+        for (TaskSummary task : tasks) {
+            int earlier = asked.merge(task.nodeId(), 1, Integer::sum) - 1;
+            rounds.computeIfAbsent(
+                            earlier / ClusterClient.MAX_CONCURRENT_REQUESTS, _ -> new HashMap<>())
+                    .put(
+                            task.id(),
+                            new SessionClient.Question<>(task.nodeId(), NodeQuery.container(task)));
+        }
         var outcomes = new HashMap<String, Outcome<ContainerDetails>>();
-        manager.sessions()
-                .ask(questions, Duration.ofSeconds(5))
-                .forEach((task, answer) -> outcomes.put(task, answer.outcome()));
+        for (var questions : rounds.values()) {
+            manager.sessions()
+                    .ask(questions, Duration.ofSeconds(5))
+                    .forEach((task, answer) -> outcomes.put(task, answer.outcome()));
+        }
         outcomes.values()
                 .removeIf(outcome ->
                         outcome instanceof Outcome.Failed<ContainerDetails>(_, var problem)
