@@ -7,6 +7,8 @@ import belt.model.Edit;
 import belt.model.ServiceSpec;
 import belt.model.exposure.Entrances;
 import belt.model.route.Route;
+import belt.operations.applications.ApplicationsWiring;
+import belt.operations.applications.deploy.PortsInUse;
 import belt.operations.applications.stack.MetadataAccess;
 import belt.operations.applications.stack.RouteExposure;
 import belt.operations.applications.stack.ServiceStep;
@@ -31,6 +33,14 @@ public final class ExposureGuard {
             RouteExposure.confirmEntrances(
                     Entrances.of(cluster, List.of(wanted), List.of()).opened(), call.risks());
         }
+    }
+
+    /// Refuses ports that are in use, and asks about those that a cloud's firewall has open for another service.
+    public static void confirmPorts(Call call, ClusterClient client, ServiceSpec wanted)
+            throws InterruptedException {
+        PortsInUse.check(client, List.of(wanted), List.of());
+        new ApplicationsWiring(call.invocation())
+                .confirmInheritedPorts(List.of(wanted), call.risks());
     }
 
     /// @param plans in the order of execution

@@ -20,7 +20,8 @@ public final class RevertGuard {
             Call call,
             ClusterClient client,
             @Nullable ServiceSpec current,
-            @Nullable ServiceSpec restored) {
+            @Nullable ServiceSpec restored)
+            throws InterruptedException {
         if (restored != null) {
             // Docker does not stop for the data of services outside Compose projects.
             boolean guardsData = current != null && current.dialect() == Dialect.COMPOSE;
@@ -42,5 +43,8 @@ public final class RevertGuard {
                 Stream.ofNullable(current).toList(),
                 Stream.ofNullable(restored).toList(),
                 call.risks()::acceptByName);
+        if (restored != null) {
+            ExposureGuard.confirmPorts(call, client, restored);
+        }
     }
 }

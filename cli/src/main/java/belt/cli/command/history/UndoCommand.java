@@ -97,7 +97,8 @@ final class UndoCommand implements Command {
     }
 
     private static void confirmRevert(
-            Call call, ClusterClient client, HistoryEntry entry, List<HistoryEntry> history) {
+            Call call, ClusterClient client, HistoryEntry entry, List<HistoryEntry> history)
+            throws InterruptedException {
         if (entry.edit() instanceof Edit.OfService edit) {
             ServiceSpec before = edit.before();
             RevertGuard.confirm(call, client, edit.after(), before);

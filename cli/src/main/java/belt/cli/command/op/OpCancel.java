@@ -70,9 +70,9 @@ final class OpCancel implements Command {
             Optional<ServiceSummary> service = client.services().find(serviceOf(operation));
             service.flatMap(ServiceSummary::previousSpec)
                     .ifPresent(spec -> TaskLimit.check(client, List.of(spec)));
-            service.ifPresent(seen -> {
-                var _ = confirmRollback(call, client, seen);
-            });
+            if (service.isPresent()) {
+                var _ = confirmRollback(call, client, service.get());
+            }
         }
         return Execution.of(call, planned(operation))
                 .run(() -> {
@@ -110,7 +110,7 @@ final class OpCancel implements Command {
     }
 
     private static RelocationGuard confirmRollback(
-            Call call, ClusterClient client, ServiceSummary service) {
+            Call call, ClusterClient client, ServiceSummary service) throws InterruptedException {
         ServiceSpec previous = service.previousSpec().orElse(null);
         if (previous == null) {
             return new RelocationGuard(call, Relocation.NONE); // the leader refuses

@@ -10,9 +10,7 @@ import belt.client.Preflight;
 import belt.client.ServiceSummary;
 import belt.model.ServiceSpec;
 import belt.operations.access.api.SpecDiff;
-import belt.operations.applications.ApplicationsWiring;
 import belt.operations.applications.bind.BindConflicts;
-import belt.operations.applications.deploy.PortsInUse;
 import belt.operations.applications.relocation.Forecast;
 import belt.operations.applications.service.TaskLimit;
 import belt.operations.applications.stack.HostAccessPlan;
@@ -51,10 +49,6 @@ record ServiceChange(Call call, ClusterClient client, ServiceSummary seen, Servi
                 .namingCluster()
                 .binding(List.of(seen.id(), SpecCodec.TASK.toJson(spec.task())))
                 .guarded(check)
-                .guarded(() -> PortsInUse.check(client, List.of(spec), List.of()))
-                .guarded(() ->
-                        new ApplicationsWiring(call.invocation())
-                                .confirmInheritedPorts(List.of(spec), call.risks()))
                 .guarded(guard::confirmUpdate)
                 .run(() -> {
                     request.run();

@@ -101,6 +101,7 @@ final class ServiceUpdate implements Command {
                         () -> {
                             ClaimNotes.show(call, client, spec);
                             ExposureGuard.confirmChange(call, List.of(seen.spec()), spec);
+                            ExposureGuard.confirmPorts(call, client, spec);
                         },
                         () ->
                                 update(

@@ -37,7 +37,15 @@ public final class RollbackChecks {
         ClaimPlan.checkRollback(manager, restored);
         Optional<String> missing;
         try {
-            missing = findMissingImage(manager, Stream.of(restored));
+            // A change that keeps the images cannot make one missing.
+            boolean sameImages =
+                    current != null
+                            && current.container()
+                                    .images()
+                                    .toList()
+                                    .equals(restored.container().images().toList());
+            missing =
+                    sameImages ? Optional.empty() : findMissingImage(manager, Stream.of(restored));
         } catch (BeltException.Unreachable e) {
             if (e.code() != ClientProblem.UNAVAILABLE) {
                 throw e;
