@@ -1,15 +1,18 @@
 package belt.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.BrokenBarrierException;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CyclicBarrier;
@@ -95,6 +98,29 @@ class RoundTripsTest {
         requests.removeIf(
                 request -> request.equals(PING) || request.startsWith("GET /containers/"));
         assertThat(requests).hasSize(4);
+    }
+
+    @Test
+    void aListingDoesNotWaitForAnEngineThatHangs() throws IOException {
+        writeProject(2, "web#: {build: app}");
+        StoredBuilds.store(cluster, 1);
+        cluster.belt("compose up -d");
+        var thawed = new CompletableFuture<Void>();
+        cluster.hosts()
+                .observe(request -> {
+                    if (request.startsWith("GET /containers/")) {
+                        thawed.join();
+                    }
+                });
+        BeltRun run = cluster.operator();
+        run.env.remove("BELT_TIMEOUT");
+        try {
+            assertTimeoutPreemptively(
+                    Duration.ofMinutes(2), () -> run.belt(0, "compose", "ps", "-q"));
+        } finally {
+            thawed.complete(null);
+        }
+        assertThat(run.out).hasLineCount(2);
     }
 
     private static String pair(String image, String settings) {

@@ -138,6 +138,10 @@ public final class ClusterClient implements AutoCloseable {
         return query.decode(api, api.get(query.target()));
     }
 
+    public <T> T ask(NodeQuery<T> query, Patience patience) {
+        return query.decode(api, api.get(query.target(), patience).body());
+    }
+
     public SessionClient sessions() {
         return new SessionClient(api);
     }

@@ -125,7 +125,7 @@ final class ComposePs implements Command {
             DeployedProject deployed, List<Listed> listed, Map<String, NodeSummary> nodes)
             throws InterruptedException {
         Map<String, ContainerDetails> containers =
-                deployed.containers(listed.stream().map(Listed::task).toList());
+                deployed.promptContainers(listed.stream().map(Listed::task).toList());
         return listed.stream()
                 .map(each ->
                         row(

@@ -170,9 +170,26 @@ public final class DeployedProject {
                 .collect(Collectors.toSet());
     }
 
+    /// For a listing, which must not wait for a node whose engine hangs.
+    public Map<String, ContainerDetails> promptContainers(List<TaskSummary> tasks)
+            throws InterruptedException {
+        return containers(tasks, (node, query) -> node.ask(query, apis.promptPatience()));
+    }
+
+    private Map<String, ContainerDetails> containers(List<TaskSummary> tasks)
+            throws InterruptedException {
+        return containers(tasks, ClusterClient::ask);
+    }
+
+    private interface Inspection {
+        ContainerDetails ask(ClusterClient node, NodeQuery<ContainerDetails> query);
+    }
+
     /// Inspects the containers of running and interrupted tasks concurrently, and returns them by task id. Those whose node
     /// cannot tell are missing.
-    public Map<String, ContainerDetails> containers(List<TaskSummary> tasks)
+    ///
+    /// @param direct for the nodes that do not answer through the leader
+    private Map<String, ContainerDetails> containers(List<TaskSummary> tasks, Inspection direct)
             throws InterruptedException {
         List<TaskSummary> running =
                 tasks.stream()
@@ -188,7 +205,8 @@ public final class DeployedProject {
         var outcomes = new HashMap<>(inspectThroughLeader(manager, running));
         inspectDirectly(
                         manager,
-                        running.stream().filter(task -> !outcomes.containsKey(task.id())).toList())
+                        running.stream().filter(task -> !outcomes.containsKey(task.id())).toList(),
+                        direct)
                 .forEach(outcome -> outcomes.put(outcome.node(), outcome));
         var containers = new HashMap<String, ContainerDetails>();
         outcomes.forEach((task, outcome) -> {
@@ -203,7 +221,8 @@ public final class DeployedProject {
 
     /// Each outcome is named by its task's ID.
     private List<Outcome<ContainerDetails>> inspectDirectly(
-            ClusterClient manager, List<TaskSummary> tasks) throws InterruptedException {
+            ClusterClient manager, List<TaskSummary> tasks, Inspection direct)
+            throws InterruptedException {
         if (tasks.isEmpty()) {
             return List.of();
         }
@@ -226,8 +245,9 @@ public final class DeployedProject {
                                     new Fanout.Job<>(
                                             task.id(),
                                             () ->
-                                                    apis.ofNode(node, machines)
-                                                            .ask(NodeQuery.container(task)))));
+                                                    direct.ask(
+                                                            apis.ofNode(node, machines),
+                                                            NodeQuery.container(task)))));
         }
         return new Fanout(ClusterClient.MAX_CONCURRENT_REQUESTS).run(jobs);
     }
