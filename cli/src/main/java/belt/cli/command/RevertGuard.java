@@ -7,7 +7,6 @@ import belt.operations.applications.service.ForeignWriters;
 import belt.operations.applications.stack.RollbackChecks;
 import belt.operations.workspace.invocation.Risk;
 import java.util.List;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The refusals and risks of returning one service to an earlier state, for every command that can do so.
@@ -40,8 +39,8 @@ public final class RevertGuard {
         }
         RollbackChecks.checkRoutes(
                 client,
-                Stream.ofNullable(current).toList(),
-                Stream.ofNullable(restored).toList(),
+                current == null ? List.of() : List.of(current),
+                restored == null ? List.of() : List.of(restored),
                 call.risks()::acceptByName);
         if (restored != null) {
             ExposureGuard.confirmPorts(call, client, restored);
