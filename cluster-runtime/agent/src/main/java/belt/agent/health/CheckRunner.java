@@ -29,10 +29,13 @@ final class CheckRunner {
     private static final int PASSES_TO_CLEAR = 2;
 
     /// On a starved machine, limits last at most this many times as many ticks.
-    private static final int MAX_STRETCH = 4;
+    private static final int MAX_STRETCH = 20;
 
     /// A tick that is this late counts half.
     private static final Duration HALVING_DELAY = Duration.ofMillis(50);
+
+    /// The share of a stretch that the next tick keeps. Even on a starved machine, many ticks are on time.
+    private static final double FADING = 0.9;
 
     private final class Attempt implements Runnable {
         volatile @Nullable Thread thread;
@@ -61,6 +64,7 @@ final class CheckRunner {
     private @Nullable Attempt attempt;
     private Duration idle = Duration.ZERO;
     private Duration failing = Duration.ZERO;
+    private double stretch = 1;
     private long successes;
     private int failures;
     private int passes;
@@ -76,8 +80,8 @@ final class CheckRunner {
     /// @param delay how much longer than {@link #TICK} the caller has waited for a processor. That time does not count, and the tick
     ///     counts less, since whatever is probed waits too
     void tick(Duration delay) {
-        double stretch =
-                Math.clamp(1 + (double) delay.toNanos() / HALVING_DELAY.toNanos(), 1, MAX_STRETCH);
+        double measured = 1 + (double) delay.toNanos() / HALVING_DELAY.toNanos();
+        stretch = Math.clamp(Math.max(measured, stretch * FADING), 1, MAX_STRETCH);
         Duration counted = Duration.ofNanos((long) (TICK.toNanos() / stretch));
         if (failures > 0) {
             failing = failing.plus(counted);

@@ -98,8 +98,20 @@ class CheckRunnerTest {
         hangs = true;
         after(10);
         assertThat(after(1, Duration.ofHours(1))).isEmpty();
-        assertThat(after(70, Duration.ofMillis(200))).isEmpty();
-        assertThat(after(10, Duration.ofMillis(200))).hasSize(1);
+        assertThat(after(35, Duration.ofMillis(200))).isEmpty();
+        assertThat(after(200, Duration.ofSeconds(2))).isEmpty();
+        assertThat(after(100, Duration.ofSeconds(2))).hasSize(1);
+    }
+
+    @Test
+    void ticksThatAreOnTimeBetweenLateOnesCountLittle() {
+        hangs = true;
+        after(10);
+        for (int i = 0; i < 30; i++) {
+            assertThat(after(1, Duration.ofMillis(500))).isEmpty();
+            assertThat(after(3)).isEmpty();
+        }
+        assertThat(after(30)).hasSize(1);
     }
 
     @Test
