@@ -115,10 +115,16 @@ public final class PrivateEngine {
 
     /// Restarts the engine; its containers end too.
     public void restart() throws IOException, InterruptedException {
-        process.destroy();
-        process.waitFor();
+        terminate();
         process = launch();
         awaitAnswer();
+    }
+
+    /// The engine can miss a signal, and skips its cleanup after several.
+    private void terminate() throws InterruptedException {
+        do {
+            process.destroy();
+        } while (!process.waitFor(Duration.ofSeconds(20)));
     }
 
     public void stop() throws IOException, InterruptedException {
@@ -129,8 +135,7 @@ public final class PrivateEngine {
             docker(remove.toArray(String[]::new));
         }
         engine.close();
-        process.destroy();
-        process.waitFor();
+        terminate();
         CgroupLayout.detect(MountTable.own()).group(group).remove(Duration.ofSeconds(10));
         try (Stream<Path> files = Files.walk(folder)) {
             for (Path each : files.sorted(Comparator.reverseOrder()).toList()) {
