@@ -173,12 +173,13 @@ public final class DeployedProject {
     /// For a listing, which must not wait for a node whose engine hangs.
     public Map<String, ContainerDetails> promptContainers(List<TaskSummary> tasks)
             throws InterruptedException {
-        return containers(tasks, (node, query) -> node.ask(query, apis.promptPatience()));
+        return containers(tasks, 1, (node, query) -> node.ask(query, apis.promptPatience()));
     }
 
+    /// A single node is asked directly, which every role may do.
     private Map<String, ContainerDetails> containers(List<TaskSummary> tasks)
             throws InterruptedException {
-        return containers(tasks, ClusterClient::ask);
+        return containers(tasks, 2, ClusterClient::ask);
     }
 
     private interface Inspection {
@@ -188,8 +189,10 @@ public final class DeployedProject {
     /// Inspects the containers of running and interrupted tasks concurrently, and returns them by task id. Those whose node
     /// cannot tell are missing.
     ///
+    /// @param minRelayed the least number of nodes that are asked through the leader
     /// @param direct for the nodes that do not answer through the leader
-    private Map<String, ContainerDetails> containers(List<TaskSummary> tasks, Inspection direct)
+    private Map<String, ContainerDetails> containers(
+            List<TaskSummary> tasks, int minRelayed, Inspection direct)
             throws InterruptedException {
         List<TaskSummary> running =
                 tasks.stream()
@@ -202,7 +205,10 @@ public final class DeployedProject {
             return Map.of();
         }
         ClusterClient manager = manager();
-        var outcomes = new HashMap<>(inspectThroughLeader(manager, running));
+        var outcomes = new HashMap<String, Outcome<ContainerDetails>>();
+        if (running.stream().map(TaskSummary::nodeId).distinct().count() >= minRelayed) {
+            outcomes.putAll(inspectThroughLeader(manager, running));
+        }
         inspectDirectly(
                         manager,
                         running.stream().filter(task -> !outcomes.containsKey(task.id())).toList(),
