@@ -94,10 +94,10 @@ class RoundTripsTest {
 
         assertThat(cluster.belt("compose ps -q").out).hasLineCount(20);
 
-        // The leader relays the requests for the containers.
+        // The requests for the containers are concurrent.
         requests.removeIf(
                 request -> request.equals(PING) || request.startsWith("GET /containers/"));
-        assertThat(requests).hasSize(4);
+        assertThat(requests).hasSize(5);
     }
 
     @Test

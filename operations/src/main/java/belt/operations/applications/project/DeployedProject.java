@@ -173,13 +173,12 @@ public final class DeployedProject {
     /// For a listing, which must not wait for a node whose engine hangs.
     public Map<String, ContainerDetails> promptContainers(List<TaskSummary> tasks)
             throws InterruptedException {
-        return containers(tasks, 1, (node, query) -> node.ask(query, apis.promptPatience()));
+        return containers(tasks, (node, query) -> node.ask(query, apis.promptPatience()));
     }
 
-    /// A single node is asked directly, which every role may do.
     private Map<String, ContainerDetails> containers(List<TaskSummary> tasks)
             throws InterruptedException {
-        return containers(tasks, 2, ClusterClient::ask);
+        return containers(tasks, ClusterClient::ask);
     }
 
     private interface Inspection {
@@ -189,10 +188,8 @@ public final class DeployedProject {
     /// Inspects the containers of running and interrupted tasks concurrently, and returns them by task id. Those whose node
     /// cannot tell are missing.
     ///
-    /// @param minRelayed the least number of nodes that are asked through the leader
-    /// @param direct for the nodes that do not answer through the leader
-    private Map<String, ContainerDetails> containers(
-            List<TaskSummary> tasks, int minRelayed, Inspection direct)
+    /// @param direct for a single node, which every role may ask, and for the nodes that do not answer through the leader
+    private Map<String, ContainerDetails> containers(List<TaskSummary> tasks, Inspection direct)
             throws InterruptedException {
         List<TaskSummary> running =
                 tasks.stream()
@@ -206,7 +203,7 @@ public final class DeployedProject {
         }
         ClusterClient manager = manager();
         var outcomes = new HashMap<String, Outcome<ContainerDetails>>();
-        if (running.stream().map(TaskSummary::nodeId).distinct().count() >= minRelayed) {
+        if (running.stream().map(TaskSummary::nodeId).distinct().count() > 1) {
             outcomes.putAll(inspectThroughLeader(manager, running));
         }
         inspectDirectly(
