@@ -50,6 +50,7 @@ public final class Loop {
     private long seenCompleted;
     private Duration unchanged = Duration.ZERO;
     private Duration failing = Duration.ZERO;
+    private boolean hanging;
 
     /// @param name what the operator reads: `networks`
     /// @param limit how long a round may take, and rounds may fail
@@ -138,9 +139,12 @@ public final class Loop {
         Duration patience = stretch.apply(limit);
         unchanged = begun == seenRounds ? unchanged.plus(interval) : Duration.ZERO;
         failing = done == seenCompleted && !why.isEmpty() ? failing.plus(interval) : Duration.ZERO;
+
+        // Giving up leadership lengthens the limit, which must not withdraw the report.
+        hanging = unchanged.compareTo(patience) >= 0 || (hanging && begun == seenRounds);
         seenRounds = begun;
         seenCompleted = done;
-        if (unchanged.compareTo(patience) >= 0) {
+        if (hanging) {
             return thread == null
                     ? Optional.empty()
                     : Optional.of(

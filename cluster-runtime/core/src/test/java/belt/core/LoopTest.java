@@ -75,6 +75,7 @@ class LoopTest {
             Loop.Stall stall = check().orElseThrow();
             assertThat(stall.hangs()).isTrue();
             assertThat(stall.text()).startsWith("'sweeper' hangs at ");
+            assertThat(loop.check(STEP, usual -> usual.multipliedBy(8))).isPresent();
         });
         assertThat(check()).isEmpty();
     }

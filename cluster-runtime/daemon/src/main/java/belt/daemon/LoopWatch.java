@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -72,7 +73,9 @@ public final class LoopWatch implements AutoCloseable {
     }
 
     /// Checks as if this time had passed since the last check.
-    public synchronized void check(Duration interval) {
+    ///
+    /// @return the names of the loops that make no progress
+    public synchronized Set<String> check(Duration interval) {
         Optional<ManagerRole> manager = node.manager();
         UnaryOperator<Duration> stretch =
                 usual -> manager.map(role -> role.raft().stretch(usual)).orElse(usual);
@@ -105,6 +108,7 @@ public final class LoopWatch implements AutoCloseable {
             manager.get().raft().hinder(hindrance);
         }
         report(stalls, manager.flatMap(role -> role.raft().findStall()));
+        return stalls.keySet();
     }
 
     /// Logs last, because that may need a disk that hangs.

@@ -105,19 +105,25 @@ class StalledManagerTest {
             cluster.store().resetSoft(); // makes every loop run
             Await.until("the scheduler hangs", hanging::isDone);
             stalled.watch().check(Duration.ZERO);
-            stalled.watch().check(stalled.manager().raft().stretch(Duration.ofSeconds(30)));
+            Await.until(
+                    "the hang is noticed",
+                    () ->
+                            stalled.watch()
+                                    .check(
+                                            stalled.manager()
+                                                    .raft()
+                                                    .stretch(Duration.ofSeconds(30))),
+                    names -> names.contains("scheduler"));
 
             Await.until("it has stepped down", () -> !stalled.manager().raft().isLeader());
             write(stalled, "forwarded");
             assertThat(cluster.leader()).isNotSameAs(stalled);
-            assertThat(
-                            Await.until(
-                                    "it is reported",
-                                    () -> conditions(stalled),
-                                    all -> !all.isEmpty()))
-                    .singleElement()
-                    .satisfies(
-                            each -> assertThat(each.cause()).startsWith("'scheduler' hangs at "));
+            Await.until(
+                    "it is reported",
+                    () -> conditions(stalled).stream().map(NodeCondition::cause).toList(),
+                    causes ->
+                            causes.size() == 1
+                                    && causes.getFirst().startsWith("'scheduler' hangs at "));
         } finally {
             released.complete(true);
         }
