@@ -22,6 +22,7 @@ import belt.provider.MachineState;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -106,6 +107,7 @@ public final class Examination {
     /// @throws BeltException.Unreachable if none answers
     /// @throws BeltException.Conflict if another examination is running
     public Diagnosis run(List<Machine> machines) throws InterruptedException {
+        long begunNanos = System.nanoTime();
         var unexamined = new ArrayList<Finding>();
         NodeQueries queries = NodeQueries.open(apis, machines, NodeSurvey.DIRECT_SAMPLE, out);
         List<Known> known = facts(queries, machines, unexamined);
@@ -138,7 +140,13 @@ public final class Examination {
         }
         unexamined.addAll(recheck(queries, probed.failures()));
         WorkCheck work =
-                depth == Depth.WAYS ? checkWork(queries, known, unexamined) : WorkCheck.NONE;
+                depth == Depth.WAYS
+                        ? checkWork(
+                                queries,
+                                known,
+                                unexamined,
+                                Duration.ofNanos(System.nanoTime() - begunNanos))
+                        : WorkCheck.NONE;
         unexamined.removeIf(work::explains);
         unexamined.addAll(work.findings(known));
         unknown.addAll(work.outdated());
@@ -176,7 +184,10 @@ public final class Examination {
     }
 
     /// Comes after the probes, which it would slow down.
-    private WorkCheck checkWork(NodeQueries queries, List<Known> known, List<Finding> findings)
+    ///
+    /// @param elapsed by the checks so far. Machines that were slow in those get as long again for a container
+    private WorkCheck checkWork(
+            NodeQueries queries, List<Known> known, List<Finding> findings, Duration elapsed)
             throws InterruptedException {
         var nodes = new HashSet<String>();
         known.forEach(each -> nodes.add(each.name()));
@@ -185,7 +196,9 @@ public final class Examination {
                 .filter(each ->
                         each.cause() == Cause.NODE_SILENT || each.cause() == Cause.NODE_LOCKED)
                 .forEach(each -> each.nodes().forEach(nodes::remove));
-        return WorkCheck.run(queries, nodes, apis.promptTimeout().multipliedBy(3));
+        Duration usual =
+                limits.timeoutGiven() ? limits.timeout() : apis.promptTimeout().multipliedBy(3);
+        return WorkCheck.run(queries, nodes, Collections.max(List.of(usual, elapsed)));
     }
 
     /// A node whose check failed is only silent if it does not answer a trivial request either.
