@@ -41,6 +41,28 @@ put_back() {
     rm "$saved"
 }
 
+drop_connections() {
+    nft -f - <<EOF
+table inet fault {
+    chain out {
+        type filter hook output priority 0;
+        oifname != lo tcp flags syn / syn,ack drop
+    }
+}
+EOF
+}
+
+count_knocks() {
+    nft -f - <<EOF
+table inet knocks {
+    chain in {
+        type filter hook input priority 0;
+        tcp sport 7947 counter
+    }
+}
+EOF
+}
+
 limit_files() {
     prlimit --pid "$(pid_of "$1")" --nofile --noheadings -o SOFT >"$saved"
     prlimit --pid "$(pid_of "$1")" --nofile=3:

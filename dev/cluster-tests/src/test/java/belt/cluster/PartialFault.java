@@ -11,6 +11,13 @@ import java.util.List;
 record PartialFault(String name, String inject, String repair, String kinds, boolean harmsTasks) {
     private static final String CONTAINERS = "/var/lib/docker/containers";
 
+    static final PartialFault DROPPED_CONNECTIONS =
+            new PartialFault(
+                    "dropped connections",
+                    "drop_connections",
+                    "nft delete table inet fault",
+                    "connections");
+
     static final List<PartialFault> ALL =
             List.of(
                     frozen("containerd", "engine"),
@@ -43,6 +50,7 @@ record PartialFault(String name, String inject, String repair, String kinds, boo
                             "sysctl -w net.ipv4.ip_local_reserved_ports=1024-65535",
                             "echo >/proc/sys/net/ipv4/ip_local_reserved_ports",
                             "connections"),
+                    DROPPED_CONNECTIONS,
                     descriptors("beltd", "connections|storage|engine|network-state"),
                     descriptors("dockerd", "engine|task-start"),
                     new PartialFault(

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// One node of four fails halfway while requests and deployments go on. The seed orders the faults and gives each a role; any three
 /// consecutive seeds try every fault in every role. `-Dbelt.faults=REGEX` selects by fault and role, as in `runc hangs on the leader`.
@@ -142,6 +143,43 @@ class PartialFaultsIT extends SharedCluster {
         }
         sh.ok("docker service rm $(docker service ls -q -f name=trial)");
         sh.awaitNodes();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"node4", "node1"})
+    void withOneManagerPeersShowWhoDropsConnections(String node) throws Exception {
+        sh.ok("docker service scale -d web=2");
+        sh.needCluster(1);
+        sh.ok(
+                "docker service create -d --no-resolve-image --name everywhere --mode global -p 8083:80 hello");
+        try {
+            sh.awaitReplicas("everywhere", 4);
+            inside(node, "count_knocks");
+            within(
+                    REPORTS,
+                    "a probe of a peer",
+                    "belt ssh %s -- nft list table inet knocks".formatted(node),
+                    out -> !out.contains("packets 0 "));
+            inside(node, PartialFault.DROPPED_CONNECTIONS.inject());
+            try {
+                within(
+                        REPORTS,
+                        "the report",
+                        CONDITIONS.formatted("node1"),
+                        (node + " connections")::equals);
+            } finally {
+                inside(
+                        node,
+                        "nft delete table inet knocks; "
+                                + PartialFault.DROPPED_CONNECTIONS.repair());
+            }
+            within(REPORTS, "the report to clear", CONDITIONS.formatted("node1"), String::isEmpty);
+        } finally {
+            sh.ok("docker service rm everywhere");
+            sh.needCluster(3);
+            sh.ok("docker service scale -d web=4");
+            sh.awaitReplicas("web", 4);
+        }
     }
 
     private void checkWhileFaulty(PartialFault fault, String node, String manager, String service)

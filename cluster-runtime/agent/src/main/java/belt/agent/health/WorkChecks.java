@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -40,6 +41,7 @@ public final class WorkChecks implements AutoCloseable {
     private final CountDownLatch closed = new CountDownLatch(1);
     private final Thread thread = Thread.ofPlatform().name("checks").daemon().unstarted(this::run);
     private volatile Supplier<List<InetSocketAddress>> managers = List::of;
+    private volatile Supplier<Set<String>> peers = Set::of;
 
     /// @param directories those that beltd writes to
     public WorkChecks(NodeConditions conditions, List<Path> directories) {
@@ -53,7 +55,8 @@ public final class WorkChecks implements AutoCloseable {
                         Kind.CONNECTIONS,
                         "opening a TCP connection",
                         DEFAULT_INTERVAL,
-                        () -> HostProbes.connect(managers)));
+                        new ConnectionProbe(
+                                () -> managers.get(), () -> peers.get(), ConnectionProbe::open)));
     }
 
     public void addEngine(EngineChecks engine) {
@@ -99,7 +102,9 @@ public final class WorkChecks implements AutoCloseable {
     }
 
     /// @param trouble why the kernel lacks the node's network state; empty if it has it. Must not block
-    public void addNetworks(Supplier<String> trouble) {
+    /// @param answering the addresses of the nodes whose tasks answer pings
+    public void addNetworks(Supplier<String> trouble, Supplier<Set<String>> answering) {
+        peers = answering;
         addOutcome(Kind.NETWORK_STATE, "programming the kernel", trouble, () -> 0);
         add(
                 WorkCheck.periodic(

@@ -476,6 +476,11 @@ public final class NodeNetworks implements ContainerNetworks, StandaloneNetworks
         return kernel.trouble();
     }
 
+    /// The addresses of the other nodes whose tasks answer pings.
+    public Set<String> answeringPeers() {
+        return peers.answering();
+    }
+
     /// This node's answers to `belt doctor`.
     public NodeDiagnosis diagnosis() {
         return diagnosis;

@@ -5,20 +5,14 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
-import java.net.BindException;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
-import java.net.Socket;
-import java.net.SocketException;
-import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicReference;
@@ -40,43 +34,6 @@ class HostProbesTest {
         assertThat(directory).isEmptyDirectory();
         Path file = Files.createFile(directory.resolve("file"));
         assertThatThrownBy(() -> HostProbes.write(file)).hasMessage("Not a directory");
-    }
-
-    @Test
-    void connectionsFailOnlyIfSeveralManagersRefuse() throws IOException {
-        try (var listening = new ServerSocket(0, 5, LOOPBACK);
-                var closed = new Socket()) {
-            closed.bind(new InetSocketAddress(LOOPBACK, 0));
-            var refusing = new InetSocketAddress(LOOPBACK, closed.getLocalPort());
-            var accepting =
-                    InetSocketAddress.createUnresolved(
-                            LOOPBACK.getHostAddress(), listening.getLocalPort());
-            HostProbes.connect(List::of);
-            HostProbes.connect(() -> List.of(refusing));
-            HostProbes.connect(() -> List.of(refusing, refusing, accepting));
-            assertThatThrownBy(() -> HostProbes.connect(() -> List.of(refusing, refusing)))
-                    .hasMessageContaining(":" + refusing.getPort() + ": Connection refused");
-        }
-    }
-
-    @Test
-    void aManagerWithoutARouteOrAnAddressIsNoFaultOfThisNode() throws IOException {
-        failToReach(1, new SocketException("Network is unreachable"));
-        failToReach(2, new UnknownHostException("manager"));
-        assertThatThrownBy(() -> failToReach(2, new SocketException("Network is unreachable")))
-                .hasMessageContaining("Network is unreachable");
-        assertThatThrownBy(() -> failToReach(1, new BindException("Cannot assign address")))
-                .hasMessageContaining("Cannot assign address");
-    }
-
-    private static void failToReach(int managers, IOException failure) throws IOException {
-        HostProbes.reachAny(
-                () ->
-                        Collections.nCopies(
-                                managers, InetSocketAddress.createUnresolved("manager", 1)),
-                _ -> {
-                    throw failure;
-                });
     }
 
     @Test

@@ -49,7 +49,8 @@ public final class PeerWatch implements AutoCloseable {
     private final Map<String, PingSocket> sockets = new HashMap<>();
     private final Map<String, AddressSet> unanswered = new HashMap<>();
     private Set<String> networks = Set.of();
-    private Set<Peer> reported = Set.of();
+    private volatile Set<Peer> watched = Set.of();
+    private volatile Set<Peer> reported = Set.of();
 
     /// @param peers is asked after {@link #changed}, at most once a second
     /// @param listener gets all silent peers whenever they change
@@ -72,6 +73,11 @@ public final class PeerWatch implements AutoCloseable {
     /// A network's namespace was made, perhaps in place of another.
     public void opened(String network) {
         replaced.add(network);
+    }
+
+    /// The addresses of the nodes whose tasks have not gone silent.
+    public Set<String> answering() {
+        return onlyIn(watched, reported);
     }
 
     private void run() {
@@ -117,6 +123,7 @@ public final class PeerWatch implements AutoCloseable {
         if (changed.getAndSet(false)) {
             Map<Peer, PingTargets> now = peers.get();
             detector.watch(now);
+            watched = Set.copyOf(now.keySet());
             networks = now.keySet().stream().map(Peer::network).collect(Collectors.toSet());
         }
         for (String network : List.copyOf(replaced)) {
