@@ -10,8 +10,8 @@ import belt.client.TaskSummary;
 import belt.core.Bytes;
 import belt.daemon.testkit.Await;
 import belt.model.Availability;
+import belt.model.preview.Preview;
 import belt.operations.applications.relocation.Forecast;
-import belt.operations.applications.relocation.Relocation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -74,7 +74,7 @@ class ComposeHostTest {
                 .containsOnly(node.id());
         assertThat(Forecast.of(api).drain(List.of(node)).result().stranded())
                 .hasSize(4)
-                .allMatch(Relocation.Stranded::claimed);
+                .allMatch(each -> each.cause() == Preview.Cause.CLAIM);
         run.belt(10, "volume", "move", "--dry-run", "shop_rows", "node2");
         assertThat(run.err).contains("shop_proxy cannot run on node2");
         api.services()

@@ -21,6 +21,7 @@ import belt.model.UpdateStatus;
 import belt.model.VolumeIdentity;
 import belt.model.VolumeWriter;
 import belt.model.VolumeWriters;
+import belt.model.preview.Preview;
 import belt.operations.applications.relocation.Forecast;
 import belt.operations.applications.relocation.Relocation;
 import belt.store.Action;
@@ -288,7 +289,7 @@ class DefaultClaimsTest {
                         .result();
         assertThat(loss.data())
                 .filteredOn(each -> each.mount().type().equals("bind"))
-                .extracting(Relocation.Data::replaced)
+                .extracting(Preview.Data::replaced)
                 .containsExactly(true);
     }
 

@@ -29,8 +29,8 @@ import belt.model.ServiceMode;
 import belt.model.ServiceSpec;
 import belt.model.Task;
 import belt.model.placement.Constraints;
+import belt.model.preview.Preview;
 import belt.operations.applications.relocation.Forecast;
-import belt.operations.applications.relocation.Relocation;
 import belt.store.View;
 import java.time.Duration;
 import java.time.Instant;
@@ -114,7 +114,7 @@ class ForecastAgreementTest {
     }
 
     /// One node loses tasks, after another one may have joined or changed.
-    private List<Relocation.Stranded> compare(String round) {
+    private List<Preview.Stranded> compare(String round) {
         NodeSummary victim = api.nodes().require(workers.getFirst().id());
         Forecast forecast = Forecast.of(api);
         Runnable preparation = () -> {};
@@ -134,7 +134,7 @@ class ForecastAgreementTest {
                 random.nextInt(4) == 0
                         ? victim.spec().withLabel("zone", "b")
                         : victim.spec().withAvailability(Availability.DRAIN);
-        List<Relocation.Stranded> stranded = forecast.change(victim, evicting).result().stranded();
+        List<Preview.Stranded> stranded = forecast.change(victim, evicting).result().stranded();
 
         preparation.run();
         Map<String, Long> before = awaitPending();

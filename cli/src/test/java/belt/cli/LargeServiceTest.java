@@ -10,6 +10,7 @@ import belt.client.TaskSamples;
 import belt.client.TaskSummary;
 import belt.core.Deadline;
 import belt.core.json.JsonObject;
+import belt.model.ServiceSpec;
 import belt.model.placement.HostFacts;
 import belt.operations.applications.project.DeployedProject;
 import belt.operations.applications.relocation.Forecast;
@@ -145,11 +146,11 @@ class LargeServiceTest {
                                         Optional.empty());
                         assertThat(room.fill(machine, 1, room.waiting()).tasks()).isEqualTo(TASKS);
                     });
-            String id = client.services().require("web").id();
+            ServiceSpec web = client.services().require("web").spec();
             long forecast =
                     relay.bytesDuring(() ->
                             Forecast.of(client)
-                                    .changeService(id, spec -> spec.withConstraints(List.of()))
+                                    .changeService(web.withConstraints(List.of()))
                                     .result());
             System.out.printf(
                     "bytes: all tasks %d, autoscaler %d, forecast %d%n",

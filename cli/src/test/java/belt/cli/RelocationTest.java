@@ -230,7 +230,7 @@ class RelocationTest {
                         "deploy: {replicas: 4, resources: {reservations: {memory: 300M}}, "
                                 + workers
                                 + "}",
-                        "not enough memory left",
+                        "MiB of memory short",
                         "deploy: {replicas: 4, placement: {max_replicas_per_node: 3, "
                                 + ON_WORKERS
                                 + "}}",
@@ -238,7 +238,7 @@ class RelocationTest {
                         "ports: [{target: 80, published: 80, mode: host}], deploy: {replicas: 2, "
                                 + workers
                                 + "}",
-                        "port 80/tcp is in use",
+                        "a host-mode port of the service is in use",
                         "deploy: {restart_policy: {condition: none}}",
                         "restart condition is none");
         for (Map.Entry<String, String> each : reasons.entrySet()) {
@@ -293,7 +293,7 @@ class RelocationTest {
                 (cluster, node) -> {
                     cluster.belt("resize --accept-risk cost 512mb " + cluster.spare());
                     assertThat(cluster.belt(10, "node replace " + node + " " + cluster.spare()).err)
-                            .contains("not enough memory left");
+                            .contains("MiB of memory short");
                 });
     }
 

@@ -3,6 +3,7 @@ package belt.cli.command;
 import belt.cli.term.Screen;
 import belt.core.BeltException;
 import belt.model.Role;
+import belt.model.preview.Preview;
 import belt.operations.access.api.Managers;
 import belt.operations.applications.relocation.Relocation;
 import belt.operations.machines.MachinesWiring;
@@ -99,7 +100,7 @@ public final class PromptRecheck {
         Relocation loss = new MembershipWiring(context).outage(managers, machines).ofDeletion();
         var data = new HashSet<String>();
         loss.data().forEach(each -> data.add(each.node() + " " + each.mount().text()));
-        for (Relocation.DeletedDisk disk : loss.disks()) {
+        for (Preview.DeletedDisk disk : loss.preview().disks()) {
             disk.movable().forEach(volume -> data.add(disk.node() + " claims " + volume));
             disk.otherData().forEach(each -> data.add(disk.node() + " " + each));
         }

@@ -12,9 +12,7 @@ public record RelocationGuard(Call call, Relocation relocation) {
     ///
     /// @throws belt.core.BeltException.Refused if a new spec excludes the node of a claim
     public void show() {
-        if (!relocation.conflicts().isEmpty()) {
-            throw relocation.conflicts().getFirst().refusal();
-        }
+        relocation.requireNoConflict();
         for (PlannedChange each : relocation.planned()) {
             if (call.planning()) {
                 call.out().plan(each);
@@ -82,7 +80,7 @@ public record RelocationGuard(Call call, Relocation relocation) {
                 .claimReassigner()
                 .run(
                         relocation.reassignments().stream()
-                                .filter(each -> node.test(each.from().hostname()))
+                                .filter(each -> node.test(each.from()))
                                 .toList());
     }
 }

@@ -357,6 +357,8 @@ public final class CannedApi implements AutoCloseable {
         exchange.getRequestBody().readAllBytes();
         if (path.startsWith("/belt/v1/mirror")) { // commands then use the local directory alone
             reply(exchange, 404, "{\"message\":\"page not found\"}");
+        } else if (path.equals("/belt/v1/preview")) {
+            reply(exchange, 200, "{}");
         } else if (!method.equals("GET")) {
             synchronized (this) {
                 changes.add(method + " " + path);

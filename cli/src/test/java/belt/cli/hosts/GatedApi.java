@@ -25,6 +25,7 @@ record GatedApi(ApiHandler api, ChangeGate gate) implements ApiHandler {
         }
         if (exchange.header(LeaderForwarder.COMMAND) == null
                 || exchange.path().equals("/belt/v1/sessions/query")
+                || exchange.path().equals("/belt/v1/preview")
                 || exchange.header(LeaderForwarder.AUTHOR) != null) {
             api.answer(exchange);
             return;

@@ -126,6 +126,11 @@ final class ApiRequests {
         wire.ask("POST", objectPath + "/update?version=0", body.bytes());
     }
 
+    /// For a request that changes nothing but needs a body, so a read-only client may send it.
+    JsonObject question(String path, JsonObject body) {
+        return object(wire.ask("POST", path, body.bytes()).body());
+    }
+
     /// The leader relays only requests that change nothing, so a read-only client may send this.
     byte[] queryNodes(String queries, Duration timeout) {
         return wire.ask(

@@ -1,15 +1,12 @@
 package belt.client;
 
-import belt.core.ClaimLabel;
 import belt.core.json.JsonObject;
-import belt.model.LocalVolume;
-import belt.model.Mount;
 import belt.model.NodeVolumes;
+import belt.model.VolumeClaim;
 import belt.model.VolumeIdentity;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Which node has a volume's data.
@@ -40,13 +37,7 @@ public record ClaimSummary(
 
     /// Whether tasks of a service stay with this volume.
     public boolean holds(ServiceSummary service) {
-        return !service.spec().mode().isPerNode()
-                && Stream.concat(
-                                service.spec().claims().volumes().stream(),
-                                service.spec().container().mounts().stream()
-                                        .filter(mount -> mount.type().equals("volume"))
-                                        .map(Mount::source))
-                        .anyMatch(name -> ClaimLabel.matches(name, service.name(), volume));
+        return VolumeClaim.holds(volume, service.spec());
     }
 
     /// The other nodes that have the claimed copy or a later one, as after a cluster restore, or after a machine has joined with a new id.
@@ -59,7 +50,7 @@ public record ClaimSummary(
                         !each.getKey().equals(nodeId)
                                 && each.getValue()
                                         .find(volume)
-                                        .filter(this::isContinuedBy)
+                                        .filter(copy -> copy.continues(identity))
                                         .isPresent())
                 .sorted(
                         Comparator.<Map.Entry<String, NodeVolumes>>comparingLong(
@@ -67,13 +58,5 @@ public record ClaimSummary(
                                 .thenComparing(Map.Entry.comparingByKey()))
                 .map(Map.Entry::getKey)
                 .toList();
-    }
-
-    private boolean isContinuedBy(LocalVolume copy) {
-        return !copy.superseded()
-                && identity != null
-                && copy.identity() != null
-                && (copy.identity().equals(identity)
-                        || copy.identity().generation() > identity.generation());
     }
 }

@@ -9,14 +9,20 @@ import belt.client.usage.ScalingSummary;
 import belt.client.usage.UsageSummary;
 import belt.core.BeltException;
 import belt.core.Secret;
+import belt.core.codec.MalformedException;
+import belt.core.codec.RecordCodec;
 import belt.core.json.JsonObject;
 import belt.model.ContainerFeatures;
 import belt.model.ServiceSpec;
 import belt.model.TaskBudget;
 import belt.model.image.LoginMatch;
+import belt.model.preview.Preview;
+import belt.model.preview.Proposal;
 import belt.spec.json.SpecCodec;
+import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -320,5 +326,22 @@ public final class ServiceClient {
         api.post(
                 "/belt/v1/services/" + word(service) + "/move",
                 JsonObject.empty().put(targets, "Targets"));
+    }
+
+    /// What a change would do to tasks and their data; empty if the leader is too old to tell.
+    public Optional<Preview> preview(Proposal proposal) {
+        String payload =
+                Base64.getEncoder().encodeToString(RecordCodec.of(Proposal.class).encode(proposal));
+        try {
+            JsonObject reply =
+                    api.question("/belt/v1/preview", JsonObject.empty().put(payload, "Payload"));
+            return Optional.of(
+                    RecordCodec.of(Preview.class)
+                            .decode(Base64.getDecoder().decode(reply.text("Payload"))));
+        } catch (BeltException.NotFound _) {
+            return Optional.empty();
+        } catch (MalformedException | IllegalArgumentException e) {
+            throw api.notUnderstood(new IOException(e.getMessage(), e));
+        }
     }
 }

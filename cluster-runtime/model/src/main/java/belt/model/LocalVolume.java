@@ -48,4 +48,12 @@ public record LocalVolume(
                 && claim.identity() != null
                 && identity.generation() > claim.identity().generation();
     }
+
+    /// Whether it is the copy that a claim names, or a later one.
+    public boolean continues(@Nullable VolumeIdentity claimed) {
+        return !superseded
+                && claimed != null
+                && identity != null
+                && (identity.equals(claimed) || identity.generation() > claimed.generation());
+    }
 }

@@ -1,5 +1,7 @@
 package belt.model;
 
+import belt.core.ClaimLabel;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Which node has a volume's data. Tasks that mount the volume run there or wait. It outlives their service, as the data does.
@@ -39,5 +41,16 @@ public record VolumeClaim(
     /// This claim for whatever the node has under the volume's name, which is given the identity.
     public VolumeClaim adoptingAs(VolumeIdentity other) {
         return new VolumeClaim(volume, meta, node, hostname, moving, other, true);
+    }
+
+    /// Whether the tasks of a service stay with a volume that is claimed.
+    public static boolean holds(String volume, ServiceSpec service) {
+        return !service.mode().isPerNode()
+                && Stream.concat(
+                                service.claims().volumes().stream(),
+                                service.container().mounts().stream()
+                                        .filter(mount -> mount.type().equals("volume"))
+                                        .map(Mount::source))
+                        .anyMatch(name -> ClaimLabel.matches(name, service.name(), volume));
     }
 }

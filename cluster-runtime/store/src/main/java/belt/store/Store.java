@@ -1,6 +1,7 @@
 package belt.store;
 
 import belt.core.AtomicFile;
+import belt.model.Task;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -15,6 +16,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The cluster's state in memory: the replicated tables, overlaid with the leader's soft state. Readers never wait for
@@ -146,6 +148,16 @@ public final class Store {
             applying.unlock();
         }
         content.writeTo(out);
+    }
+
+    /// A store of its own with the nodes, networks, services, claims and resources of this one, including their soft state. Writers wait
+    /// only until the objects are listed.
+    ///
+    /// @param tasks selects the tasks to copy
+    public Store copy(Function<View, Stream<Task>> tasks) {
+        var copy = new Store();
+        read(_ -> tables.capture(tasks.apply(tables).toList())).accept(copy.tables);
+        return copy;
     }
 
     /// Replaces everything by what {@link #save} wrote.

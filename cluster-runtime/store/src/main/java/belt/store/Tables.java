@@ -33,6 +33,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// The tables and their indexes, kept consistent. Not thread-safe: {@link Store} guards them.
@@ -281,6 +282,32 @@ final class Tables implements View {
     @Override
     public Collection<PastChange> history() {
         return Collections.unmodifiableCollection(history);
+    }
+
+    /// Lists the objects, which are immutable, so that empty tables can be filled with them while these change.
+    Consumer<Tables> capture(List<Task> someTasks) {
+        long[] counters = {version, nextNodeNumber, nextTaskNumber};
+        Cluster itsCluster = cluster;
+        List<Node> itsNodes = List.copyOf(nodes.values());
+        List<Network> itsNetworks = List.copyOf(networks.values());
+        List<Service> itsServices = List.copyOf(services.values());
+        var itsSpecs = new HashMap<>(specs);
+        itsSpecs.putAll(softSpecs);
+        List<VolumeClaim> itsClaims = List.copyOf(claims.values());
+        List<StoredResource> itsResources = resources.all();
+        return copy -> {
+            copy.version = counters[0];
+            copy.nextNodeNumber = counters[1];
+            copy.nextTaskNumber = counters[2];
+            copy.cluster = itsCluster;
+            itsNodes.forEach(copy::put);
+            itsNetworks.forEach(copy::add);
+            itsServices.forEach(copy::put);
+            copy.specs.putAll(itsSpecs);
+            someTasks.forEach(copy::put);
+            itsClaims.forEach(copy::put);
+            itsResources.forEach(copy.resources::load);
+        };
     }
 
     AddressIndex addresses() {

@@ -2,10 +2,10 @@ package belt.operations.up;
 
 import belt.core.StopRequest;
 import belt.model.Availability;
+import belt.model.preview.Preview;
 import belt.operations.Progress;
 import belt.operations.applications.deploy.Deployment;
 import belt.operations.applications.relocation.ClaimReassigner;
-import belt.operations.applications.relocation.Relocation;
 import belt.operations.applications.stack.StackPlan;
 import belt.operations.membership.tracking.OperationRecorder;
 import java.util.ArrayList;
@@ -62,7 +62,7 @@ public record UpRunner(
             targets.apply(Progress.NONE).fixed().record();
         }
         repairs.start();
-        List<Relocation.Reassignment> reassignments = plan.risks().relocation().reassignments();
+        List<Preview.Reassignment> reassignments = plan.risks().relocation().reassignments();
         claims.run(
                 reassignments.stream()
                         .filter(each ->
@@ -81,7 +81,7 @@ public record UpRunner(
         }
     }
 
-    private void deployStacks(Comparison plan, List<Relocation.Reassignment> reassignments)
+    private void deployStacks(Comparison plan, List<Preview.Reassignment> reassignments)
             throws InterruptedException {
         for (StackPlan stack : plan.stacks()) {
             deployment.execute(stack, reassignments);

@@ -10,7 +10,6 @@ import belt.client.ClusterClient;
 import belt.client.ServiceSummary;
 import belt.model.ContainerReuse;
 import belt.model.ProjectMount;
-import belt.model.ServiceSpec;
 import belt.operations.applications.ApplicationsWiring;
 import belt.operations.applications.bind.BindConflicts;
 import belt.operations.applications.compose.Compose;
@@ -72,7 +71,8 @@ final class ComposeRestart implements Command {
         Forecast forecast = Forecast.of(manager);
         services.stream()
                 .filter(each -> !ContainerReuse.appliesTo(each.spec()))
-                .forEach(each -> forecast.changeService(each.id(), ServiceSpec::forceUpdated));
+                .filter(each -> Forecast.keepsData(each.spec()))
+                .forEach(each -> forecast.changeService(each.spec().forceUpdated()));
         return Execution.of(
                         call,
                         services,

@@ -28,7 +28,6 @@ import belt.operations.diagnosis.history.UndoGuard;
 import belt.operations.workspace.invocation.RequestProblem;
 import belt.operations.workspace.plan.PlannedChange;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /// `belt undo`.
@@ -73,9 +72,7 @@ final class UndoCommand implements Command {
         var guard =
                 new RelocationGuard(
                         call,
-                        before != null
-                                ? Forecast.ofServices(client, Map.of(entry.id(), before))
-                                : Relocation.NONE);
+                        before != null ? Forecast.ofService(client, before) : Relocation.NONE);
         return Execution.of(call, plan)
                 .binding(undo.entry().number())
                 .showing(call.out()::applied)

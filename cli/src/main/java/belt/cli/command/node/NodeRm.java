@@ -42,7 +42,8 @@ final class NodeRm implements Command {
                         .filter(node -> !node.manager() && (!node.ready() || call.has(force)))
                         .toList();
         var guard =
-                new RelocationGuard(call, Forecast.of(manager.client()).remove(removable).result());
+                new RelocationGuard(
+                        call, Forecast.of(manager.client()).remove(removable).resultOrDoubt());
         return Execution.of(call, nodes, node -> PlannedChange.remove("node", node.hostname(), ""))
                 .binding(nodes.stream().map(NodeSummary::id).toList())
                 .noting(() -> nodes.forEach(node -> refusal(call, node)))

@@ -65,7 +65,7 @@ final class NodeRole implements Command {
         }
         Forecast forecast = Forecast.of(manager.client());
         nodes.forEach(node -> forecast.change(node, node.spec().withRole(role())));
-        new RelocationGuard(call, forecast.result()).show();
+        new RelocationGuard(call, forecast.resultOrDoubt()).show();
         return Execution.of(call, nodes, this::planned)
                 .run(() -> {
                     for (NodeSummary node : nodes) {

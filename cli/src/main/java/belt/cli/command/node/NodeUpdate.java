@@ -80,7 +80,7 @@ final class NodeUpdate implements Command {
         }
         Forecast forecast = Forecast.of(manager.client());
         nodes.forEach(node -> forecast.change(node, changed(call, node.spec())));
-        new RelocationGuard(call, forecast.result()).show();
+        new RelocationGuard(call, forecast.resultOrDoubt()).show();
         return Execution.of(
                         call,
                         nodes,

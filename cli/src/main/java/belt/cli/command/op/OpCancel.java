@@ -24,7 +24,6 @@ import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.plan.Phrase;
 import belt.operations.workspace.plan.PlannedChange;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /// `belt op cancel`.
@@ -117,9 +116,7 @@ final class OpCancel implements Command {
         }
         ServiceSpec restored = previous.restoredOver(service.spec());
         RevertGuard.confirm(call, client, service.spec(), restored);
-        var guard =
-                new RelocationGuard(
-                        call, Forecast.ofServices(client, Map.of(service.id(), restored)));
+        var guard = new RelocationGuard(call, Forecast.ofService(client, restored));
         guard.confirmUpdate();
         return guard;
     }

@@ -17,7 +17,6 @@ import belt.operations.applications.stack.HostAccessPlan;
 import belt.operations.workspace.plan.PlannedChange;
 import belt.spec.json.SpecCodec;
 import java.util.List;
-import java.util.Map;
 
 /// Plans, confirms and awaits the replacement of a service's spec, for both updates and rollbacks.
 ///
@@ -44,7 +43,7 @@ record ServiceChange(Call call, ClusterClient client, ServiceSummary seen, Servi
                         PlannedChange.ofFields(
                                 "service", seen.name(), SpecDiff.lines(seen.spec(), spec)),
                         spec);
-        var guard = new RelocationGuard(call, Forecast.ofServices(client, Map.of(seen.id(), spec)));
+        var guard = new RelocationGuard(call, Forecast.ofService(client, spec));
         return Execution.of(call, planned)
                 .namingCluster()
                 .binding(List.of(seen.id(), SpecCodec.TASK.toJson(spec.task())))

@@ -77,7 +77,7 @@ public final class Outbox {
     }
 
     /// The callbacks of finished proposals; to be run after the changes received so far were observed.
-    List<Runnable> take() {
+    public List<Runnable> take() {
         var ready = new ArrayList<Runnable>();
         for (Result next = results.poll(); next != null; next = results.poll()) {
             if (next.epoch() == epoch.get()) {

@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /// The claims that are created or released together with a change of a service.
-final class ServiceClaims {
+public final class ServiceClaims {
     private ServiceClaims() {}
 
     /// Claims each newly listed volume on the node where it has been used. The scheduler claims all others.
@@ -54,7 +54,7 @@ final class ServiceClaims {
 
     /// Releases the volumes that a service still mounts but no longer lists, unless another service lists them. A volume that is no longer
     /// mounted keeps its claim, as it does when the service is removed.
-    static List<Action.RemoveClaim> released(View view, Service service) {
+    public static List<Action.RemoveClaim> released(View view, Service service) {
         ServiceSpec before = view.service(service.id()).map(Service::spec).orElse(null);
         if (before == null || !before.hasClaims()) {
             return List.of();

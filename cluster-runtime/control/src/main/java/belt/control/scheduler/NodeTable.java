@@ -12,6 +12,7 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -28,7 +29,16 @@ final class NodeTable {
     private final BitSet usable = new BitSet();
     private final BitSet impaired = new BitSet();
     private final LoadOrder order = new LoadOrder();
+    private final Function<Node, Candidate> candidates;
     private int[] tasks = new int[64];
+
+    NodeTable() {
+        this(Candidate::of);
+    }
+
+    NodeTable(Function<Node, Candidate> candidates) {
+        this.candidates = candidates;
+    }
 
     /// The index of a node; -1 if it is unknown.
     int indexOf(@Nullable NodeId id) {
@@ -79,7 +89,7 @@ final class NodeTable {
             index = holes.isEmpty() ? append() : holes.pop();
             indexes.put(node.id(), index);
         }
-        Candidate candidate = Candidate.of(node);
+        Candidate candidate = candidates.apply(node);
         Capacity capacity = has(index) ? capacity(index) : new Capacity(candidate.host());
         capacity.resize(candidate.host());
         nodes.set(index, new Row(node, candidate, capacity));

@@ -139,7 +139,7 @@ public final class PlacementReport {
         return verdict(table, index, need).reasons().stream().findFirst().orElse("");
     }
 
-    private static NodeFit verdict(NodeTable table, int index, Need need) {
+    static NodeFit verdict(NodeTable table, int index, Need need) {
         Node node = table.node(index);
         var obstacles = new ArrayList<Obstacle>();
         for (Filter filter : Filter.values()) {

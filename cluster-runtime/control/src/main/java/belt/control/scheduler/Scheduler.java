@@ -8,6 +8,7 @@ import belt.model.Node;
 import belt.model.Task;
 import belt.model.TaskId;
 import belt.model.TaskState;
+import belt.model.placement.Candidate;
 import belt.store.Change;
 import belt.store.SpecNetworks;
 import belt.store.Store;
@@ -18,7 +19,10 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.helpers.NOPLogger;
 
 /// Assigns waiting tasks to nodes. One decision is one action for hundreds of tasks; its resources are charged to the
 /// node at once and confirmed when the proposal has finished, so that decisions do not wait for each other.
@@ -31,6 +35,8 @@ public final class Scheduler implements ControlLoop {
     private final LongAdder placements;
     private final TaskMoves moves;
     private final Replacements replacements;
+    private final Function<Node, Candidate> candidates;
+    private final Supplier<ReasonLog> reasonLogs;
     private @Nullable SchedulerState state;
 
     /// @param placements counts the tasks that get a node
@@ -40,11 +46,36 @@ public final class Scheduler implements ControlLoop {
             TaskMoves moves,
             Replacements replacements,
             LongAdder placements) {
+        this(outbox, clock, moves, replacements, placements, Candidate::of, ReasonLog::new);
+    }
+
+    /// For a {@link TrialScheduler}.
+    Scheduler(Outbox outbox, InstantSource clock, Function<Node, Candidate> candidates) {
+        this(
+                outbox,
+                clock,
+                new TaskMoves(),
+                new Replacements(),
+                new LongAdder(),
+                candidates,
+                () -> new ReasonLog(NOPLogger.NOP_LOGGER));
+    }
+
+    private Scheduler(
+            Outbox outbox,
+            InstantSource clock,
+            TaskMoves moves,
+            Replacements replacements,
+            LongAdder placements,
+            Function<Node, Candidate> candidates,
+            Supplier<ReasonLog> reasonLogs) {
         this.replacements = replacements;
         this.moves = moves;
         this.placements = placements;
         this.outbox = outbox;
         this.clock = clock;
+        this.candidates = candidates;
+        this.reasonLogs = reasonLogs;
     }
 
     @Override
@@ -55,7 +86,7 @@ public final class Scheduler implements ControlLoop {
     @Override
     public Watch open(Store store) {
         replacements.onQuestion(outbox::wake);
-        var table = new NodeTable();
+        var table = new NodeTable(candidates);
         var sets = new Eligibility.Sets(table);
         var needs =
                 new Needs(
@@ -73,7 +104,7 @@ public final class Scheduler implements ControlLoop {
                         unassignedTasks,
                         new Assignments(outbox, this::settled, placements),
                         new ArrayDeque<>(),
-                        new ReasonLog(),
+                        reasonLogs.get(),
                         store);
         state = fresh;
         var tasks = new ArrayList<Task>();
@@ -205,7 +236,7 @@ public final class Scheduler implements ControlLoop {
         return first;
     }
 
-    private SchedulerState requireState() {
+    SchedulerState requireState() {
         if (state == null) {
             throw new IllegalStateException("not open");
         }

@@ -12,7 +12,6 @@ import belt.model.Task;
 import belt.model.TaskState;
 import belt.model.TaskVolume;
 import belt.model.VolumeClaim;
-import belt.model.placement.Candidate;
 import belt.model.placement.Filter;
 import belt.model.placement.HostGroups;
 import belt.model.placement.Requirements;
@@ -151,7 +150,10 @@ final class VolumePlacement {
                         .collect(Collectors.toSet());
         Predicate<Node> suitable =
                 each ->
-                        others.stream().allMatch(other -> other.permits(Candidate.of(each)))
+                        others.stream()
+                                        .allMatch(other ->
+                                                other.permits(
+                                                        table.candidate(table.indexOf(each.id()))))
                                 && (claimed.isEmpty() || claimed.contains(each.id()))
                                 && !outdated.contains(each.id());
         boolean fits = preferred >= 0 && need.fits(table, preferred);

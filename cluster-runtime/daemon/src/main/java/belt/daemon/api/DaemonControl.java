@@ -54,6 +54,8 @@ import belt.model.TaskId;
 import belt.model.Usage;
 import belt.model.health.ClusterProblem;
 import belt.model.health.ServiceVerdict;
+import belt.model.preview.Preview;
+import belt.model.preview.Proposal;
 import belt.spec.ApiError;
 import belt.store.View;
 import java.time.Duration;
@@ -138,6 +140,11 @@ public final class DaemonControl implements ClusterControl {
     @Override
     public List<NodeFit> placement(Service service) {
         return role.store().read(view -> PlacementReport.of(view, service, role.clock().instant()));
+    }
+
+    @Override
+    public Preview preview(Proposal proposal) throws InterruptedException {
+        return role.previews().of(proposal);
     }
 
     @Override

@@ -7,6 +7,7 @@ import belt.control.dispatcher.DispatcherSettings;
 import belt.control.dispatcher.ManagerDirectory;
 import belt.control.join.CaServer;
 import belt.control.migration.StateMigration;
+import belt.control.preview.Previews;
 import belt.core.BeltException;
 import belt.core.Loop;
 import belt.core.Secret;
@@ -87,6 +88,7 @@ public final class ManagerRole implements AutoCloseable {
     private final LockWatch lockWatch;
     private final DispatcherSettings dispatching;
     private final InstantSource clock;
+    private final Previews previews;
     private final Instant startedAt;
     private volatile boolean handsOver = true;
 
@@ -103,6 +105,7 @@ public final class ManagerRole implements AutoCloseable {
             Supplier<List<ManagerAddress>> told,
             InstantSource clock) {
         this.clock = clock;
+        this.previews = new Previews(store, clock);
         this.startedAt = clock.instant();
         this.dispatching = config.timers().dispatcher();
         this.self = new NodeId(identity.get().nodeId());
@@ -250,6 +253,10 @@ public final class ManagerRole implements AutoCloseable {
     /// How long a request waits for a leader: longer among slow managers, and at one that is elected and starts its loops.
     public Duration leaderWait(Duration usual) {
         return raft.isLeader() ? TAKING_OVER : raft.stretch(usual);
+    }
+
+    public Previews previews() {
+        return previews;
     }
 
     /// What runs only on the leader; empty if this manager does not lead.

@@ -2,7 +2,10 @@ package belt.model.placement;
 
 import belt.model.Node;
 import belt.model.Role;
+import belt.model.ServiceSpec;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// A node as the placement rules see it: a member of the cluster, or a machine that will join.
@@ -27,6 +30,15 @@ public record Candidate(
                 node.spec().labels(),
                 node.usable(),
                 HostFacts.of(node.description()));
+    }
+
+    public boolean mayMeet(String constraint) {
+        return Constraints.allMatch(Constraints.parseStored(List.of(constraint)), this);
+    }
+
+    /// The first constraint of a spec that it does not meet, as written.
+    public Optional<String> findUnmet(ServiceSpec spec) {
+        return spec.constraints().stream().filter(each -> !mayMeet(each)).findFirst();
     }
 
     public Candidate withAvailable(boolean other) {

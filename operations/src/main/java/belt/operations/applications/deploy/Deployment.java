@@ -2,10 +2,10 @@ package belt.operations.applications.deploy;
 
 import belt.core.BeltException;
 import belt.model.exposure.Entrances;
+import belt.model.preview.Preview;
 import belt.operations.access.api.Apis;
 import belt.operations.applications.adoption.Adopter;
 import belt.operations.applications.adoption.Adoption;
-import belt.operations.applications.relocation.Relocation;
 import belt.operations.applications.stack.NetworkStep;
 import belt.operations.applications.stack.RouteExposure;
 import belt.operations.applications.stack.StackPlan;
@@ -101,7 +101,7 @@ public final class Deployment {
 
     /// @param plan one of the checked plans
     /// @param reassignments the claims that the operator has agreed to move without their data
-    public void execute(StackPlan plan, List<Relocation.Reassignment> reassignments)
+    public void execute(StackPlan plan, List<Preview.Reassignment> reassignments)
             throws InterruptedException {
         if (!plans.contains(plan)) {
             throw new BeltException.Bug("the plan of stack " + plan.stack() + " was not checked");

@@ -6,6 +6,7 @@ import belt.client.NodeSummary;
 import belt.core.BeltException;
 import belt.model.ClaimChange;
 import belt.model.NodeId;
+import belt.model.preview.Preview;
 import belt.operations.access.api.Apis;
 import belt.operations.applications.service.Convergence;
 import belt.operations.applications.service.ServiceProblem;
@@ -15,8 +16,8 @@ import java.util.List;
 /// Assigns default claims to other nodes without their data, after the operator has accepted the loss. If a command is interrupted before
 /// this step, the tasks wait for their old node.
 public record ClaimReassigner(Apis apis, Reporter out, Convergence convergence) {
-    public void run(List<Relocation.Reassignment> reassignments) throws InterruptedException {
-        for (Relocation.Reassignment each : reassignments) {
+    public void run(List<Preview.Reassignment> reassignments) throws InterruptedException {
+        for (Preview.Reassignment each : reassignments) {
             String volumes = String.join(", ", each.volumes());
             try {
                 apis.changeThroughElections(
@@ -33,8 +34,7 @@ public record ClaimReassigner(Apis apis, Reporter out, Convergence convergence) 
     }
 
     /// Also waits until the services run again.
-    public void runAndWait(List<Relocation.Reassignment> reassignments)
-            throws InterruptedException {
+    public void runAndWait(List<Preview.Reassignment> reassignments) throws InterruptedException {
         run(reassignments);
         List<String> services =
                 reassignments.stream()
@@ -46,12 +46,12 @@ public record ClaimReassigner(Apis apis, Reporter out, Convergence convergence) 
         }
     }
 
-    private void reassign(ClusterClient manager, Relocation.Reassignment reassignment) {
+    private void reassign(ClusterClient manager, Preview.Reassignment reassignment) {
         // a volume that has moved since the plan keeps its data
         List<ClaimSummary> claims =
                 manager.volumes().claims().stream()
                         .filter(claim -> reassignment.volumes().contains(claim.volume()))
-                        .filter(claim -> claim.nodeId().equals(reassignment.from().id()))
+                        .filter(claim -> claim.nodeId().equals(reassignment.fromId().value()))
                         .toList();
         if (claims.isEmpty()) {
             return;

@@ -1,52 +1,47 @@
 package belt.operations.applications.relocation;
 
+import belt.client.ClientProblem;
 import belt.client.ClusterClient;
 import belt.client.NodeSummary;
+import belt.core.BeltException;
 import belt.model.Availability;
+import belt.model.NodeId;
 import belt.model.NodeSpec;
+import belt.model.Role;
+import belt.model.ServiceId;
 import belt.model.ServiceSpec;
 import belt.model.ServiceVolumes;
 import belt.model.placement.HostFacts;
+import belt.model.placement.HostGroups;
+import belt.model.placement.LocalMount;
+import belt.model.preview.Proposal;
+import belt.model.preview.Proposal.Fate;
+import belt.model.preview.Proposal.Step;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.function.UnaryOperator;
 
-/// Plays a change through on a copy of the cluster's state, to find the data that stays behind and the tasks that have no other place.
-/// Only reads. Not thread-safe.
+/// Describes a change to the leader, which plays it through to find the data that stays behind and the tasks that have no other place.
+/// Changes nothing. Not thread-safe.
 ///
 /// ```java
 /// Relocation relocation = Forecast.of(client).drain(nodes).result();
 /// ```
 public final class Forecast {
-    private final PlannedNodes nodes = new PlannedNodes();
-    private final Workload workload;
-    private final TaskPlaces tasks;
-    private final ForecastClaims claims;
-    private final DataForecast data;
-    private final ClaimPolicy claimPolicy;
-    private final TaskForecast evictions;
-    private final List<NodeSummary> deleted = new ArrayList<>();
+    private final ClusterClient client;
+    private final List<Step> steps = new ArrayList<>();
+    private final Set<String> nodes = new HashSet<>();
+    private boolean changesServices;
+    private boolean movesVolumes;
     private boolean reassignsClaims;
 
-    /// The drained nodes that become active again before the command ends.
-    private final Set<String> temporary = new HashSet<>();
-
     private Forecast(ClusterClient client) {
-        client.nodes().list().forEach(node -> nodes.put(node, node.spec()));
-        workload = new Workload(client);
-        tasks = workload.tasks();
-        claims =
-                new ForecastClaims(
-                        client.volumes().claims(),
-                        workload.services().stream().map(PlannedService::present).toList());
-        data = new DataForecast(client, workload, claims);
-        claimPolicy = new ClaimPolicy(client, workload, claims, data);
-        evictions = new TaskForecast(workload, claims, data);
+        this.client = client;
     }
 
     /// @param client a manager's
@@ -56,14 +51,22 @@ public final class Forecast {
 
     /// Nodes lose their tasks, and stay in the cluster.
     public Forecast drain(Collection<NodeSummary> those) {
-        those.forEach(node -> nodes.drain(node.id()));
-        return this;
+        return evacuate(those, _ -> Fate.DRAINED);
     }
 
-    /// Nodes go down. Unlike a drain, this lets other nodes recreate unchanged bind-mounted files.
+    /// Nodes go down.
     public Forecast stop(Collection<NodeSummary> those) {
-        those.forEach(node -> data.failOver(PlannedNode.of(node)));
-        return drain(those);
+        return evacuate(those, _ -> Fate.STOPPED);
+    }
+
+    /// Nodes leave the cluster.
+    public Forecast remove(Collection<NodeSummary> those) {
+        return evacuate(those, _ -> Fate.REMOVED);
+    }
+
+    /// Nodes leave the cluster, and their machines are deleted.
+    public Forecast delete(Collection<NodeSummary> those) {
+        return evacuate(those, _ -> Fate.DELETED);
     }
 
     /// Groups of nodes lose their tasks one after the other, and each is back before the next one.
@@ -71,154 +74,118 @@ public final class Forecast {
     /// @param availability what a node has when it is back
     public Forecast inTurn(
             List<List<NodeSummary>> groups, Function<NodeSummary, Availability> availability) {
-        tasks.read("node", groups.stream().flatMap(List::stream).map(NodeSummary::id).toList());
         for (List<NodeSummary> group : groups) {
-            group.stream()
-                    .filter(node -> availability.apply(node) == Availability.ACTIVE)
-                    .forEach(node -> temporary.add(node.id()));
-            drain(group).settle();
-            group.stream()
-                    .map(NodeSummary::id)
-                    .filter(temporary::contains)
-                    .forEach(nodes::activate);
+            evacuate(
+                            group,
+                            node ->
+                                    availability.apply(node) == Availability.ACTIVE
+                                            ? Fate.RETURNS
+                                            : Fate.DRAINED)
+                    .settle();
         }
         return this;
     }
 
+    private Forecast evacuate(Collection<NodeSummary> those, Function<NodeSummary, Fate> fate) {
+        for (NodeSummary node : those) {
+            nodes.add(node.hostname());
+            steps.add(new Step.Evacuate(new NodeId(node.id()), fate.apply(node)));
+        }
+        return this;
+    }
+
+    /// A node gets another spec.
+    public Forecast change(NodeSummary node, NodeSpec spec) {
+        nodes.add(node.hostname());
+        return add(new Step.SetNode(new NodeId(node.id()), spec));
+    }
+
+    /// A machine joins.
+    public Forecast join(String name, boolean manager, Map<String, String> labels, HostFacts host) {
+        return add(new Step.Join(name, manager ? Role.MANAGER : Role.WORKER, labels, host));
+    }
+
     /// These claimed volumes are restored from backups on another node.
     public Forecast restoring(List<String> volumes) {
-        data.recreate(volumes);
+        volumes.forEach(volume -> add(new Step.RestoreVolume(volume)));
         return this;
     }
 
-    /// The claimed volumes of drained nodes go along with their tasks.
+    /// See {@link Proposal#movesVolumes}.
     public Forecast movingVolumes(boolean moves) {
-        claims.moving(moves);
+        movesVolumes = moves;
         return this;
     }
 
-    /// Default claims go to another node, without their data, if their tasks cannot stay. The removal of a node always has this effect.
+    /// See {@link Proposal#reassignsClaims}.
     public Forecast reassigningClaims() {
         reassignsClaims = true;
         return this;
     }
 
-    /// The claim on a volume is removed.
     public Forecast releaseClaim(String volume) {
-        claims.release(volume);
-        return this;
+        return add(new Step.ReleaseClaim(volume));
     }
 
-    /// A service is created.
+    /// A service is created. It can only conflict with the claims of its volumes.
     public Forecast addService(ServiceSpec spec) {
-        claims.put(spec).forEach(nodes::recheck);
-        return this;
+        return keepsData(spec) || HostGroups.appliesTo(spec) ? changeService(spec) : this;
     }
 
-    /// Nodes leave the cluster.
-    public Forecast remove(Collection<NodeSummary> those) {
-        those.forEach(node -> nodes.remove(node.id()));
-        return this;
+    /// The service of this name gets another spec.
+    public Forecast changeService(ServiceSpec spec) {
+        changesServices = true;
+        return add(new Step.PutService(spec.withRegistryAuth(null)));
     }
 
-    /// Nodes leave the cluster, and their machines are deleted.
-    public Forecast delete(Collection<NodeSummary> those) {
-        deleted.addAll(those);
-        return remove(those);
+    /// A service is removed: its tasks need no place.
+    public Forecast removeService(String id) {
+        return add(new Step.RemoveService(new ServiceId(id)));
     }
 
-    /// A node gets another spec.
-    public Forecast change(NodeSummary node, NodeSpec spec) {
-        if (nodes.put(node, spec)) {
-            nodes.recheck(node.id());
-        }
-        return spec.availability() == Availability.DRAIN ? drain(List.of(node)) : this;
+    /// The tasks move for the changes so far; further changes happen after that.
+    public Forecast settle() {
+        return add(new Step.Settle());
     }
 
-    /// A machine joins.
-    public Forecast join(String name, boolean manager, Map<String, String> labels, HostFacts host) {
-        nodes.put(PlannedNode.joining(name, manager, labels, host));
+    private Forecast add(Step step) {
+        steps.add(step);
         return this;
     }
 
     /// Whether the changes so far can evict a task. If not, joining machines make no difference.
     public boolean mayEvict() {
-        return nodes.isAnyAffected();
+        return changesServices || !nodes.isEmpty();
     }
 
-    /// A service gets another spec.
-    public Forecast changeService(String id, UnaryOperator<ServiceSpec> change) {
-        PlannedService before = workload.find(id).orElse(null);
-        if (before != null) {
-            var after = PlannedService.of(before.present(), change.apply(before.present().spec()));
-            workload.put(after);
-            claims.put(after.spec()).forEach(nodes::recheck);
-            if (!before.spec().task().placement().equals(after.spec().task().placement())) {
-                tasks.read("service", List.of(id));
-                nodes.keys().stream()
-                        .filter(key ->
-                                tasks.live(key).stream()
-                                        .anyMatch(task -> task.serviceId().equals(id)))
-                        .forEach(nodes::recheck);
-            }
-        }
-        return this;
-    }
-
-    /// A service is removed: its tasks need no place.
-    public Forecast removeService(String id) {
-        workload.find(id).ifPresent(service -> claims.removeService(service.name()));
-        workload.remove(id);
-        return this;
-    }
-
-    /// What all of it comes to.
+    /// @throws BeltException.Refused if the managers have to be upgraded first
     public Relocation result() {
-        settle();
-        return new Relocation(
-                data.result(),
-                evictions.result(),
-                claimPolicy.reassignments(),
-                claimPolicy.conflicts(),
-                deleted.stream().map(data::describeDisk).toList(),
-                "");
+        return findResult()
+                .orElseThrow(() ->
+                        new BeltException.Refused(
+                                        ClientProblem.NOT_UNDERSTOOD,
+                                        "the managers' beltd is too old to tell what this change does to tasks and their data")
+                                .withDetail("nothing was changed; upgrade the cluster first")
+                                .withRemedy("belt upgrade"));
     }
 
-    /// Moves the tasks for the changes so far; further changes happen after that.
-    public void settle() {
-        PlannedNodes.Step step = nodes.finishStep();
-        tasks.read("node", step.affected().stream().map(PlannedNode::key).toList());
-        evictions.placePending(step.open());
-        for (PlannedNode node : step.affected()) {
-            if (step.removes(node)) {
-                data.abandon(node, step.remaining());
-                evictions.abandon(node, step.remaining());
-            }
-            if (step.open().isEmpty() && step.drains(node)) {
-                evictions.strandProxy(node, step);
-            }
-            if (!claims.moving()) {
-                claims.groupsOn(node)
-                        .forEach(group -> claimPolicy.settle(group, node, step, reassignsClaims));
-            }
-            evictions.evict(node, step, temporary.contains(node.key()));
-        }
+    /// For changes of nodes that an upgrade or a repair needs: managers that have yet to be upgraded leave the result in doubt.
+    public Relocation resultOrDoubt() {
+        return findResult()
+                .orElseGet(() -> Relocation.unknown(nodes, "the managers have yet to be upgraded"));
     }
 
-    /// What new specs of services do to their data. Reads nothing unless one of them keeps data on its nodes.
-    ///
-    /// @param specs service's id → its new spec
-    public static Relocation ofServices(ClusterClient client, Map<String, ServiceSpec> specs) {
-        if (specs.values().stream().noneMatch(Forecast::keepsData)) {
-            return Relocation.NONE;
-        }
-        return of(client).changeServices(specs).result();
+    private Optional<Relocation> findResult() {
+        return mayEvict()
+                ? client.services()
+                        .preview(new Proposal(steps, movesVolumes, reassignsClaims))
+                        .map(preview -> new Relocation(preview, ""))
+                : Optional.of(Relocation.NONE);
     }
 
-    /// @param specs service's id → its new spec
-    public Forecast changeServices(Map<String, ServiceSpec> specs) {
-        specs.forEach((id, spec) -> changeService(id, _ -> spec));
-        return this;
+    /// What a service's new spec does to its data. Asks nothing unless it keeps data on its nodes.
+    public static Relocation ofService(ClusterClient client, ServiceSpec spec) {
+        return keepsData(spec) ? of(client).changeService(spec).result() : Relocation.NONE;
     }
 
     /// Whether the tasks of a service have data on their nodes.

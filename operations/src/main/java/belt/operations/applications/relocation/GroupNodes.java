@@ -1,19 +1,24 @@
 package belt.operations.applications.relocation;
 
+import belt.client.ClaimSummary;
 import belt.client.ClusterClient;
 import belt.client.NodeSummary;
+import belt.core.NaturalOrder;
 import belt.model.Availability;
 import belt.model.ServiceSpec;
+import belt.model.placement.Candidate;
 import belt.model.placement.HostGroup;
 import belt.model.placement.HostGroup.Host;
 import belt.model.placement.HostGroup.Member;
 import belt.model.placement.HostGroups;
+import belt.model.placement.VolumeGroup;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /// Applies the scheduler's choice of a {@link HostGroup}'s node to services that a deployment has yet to create or update.
@@ -22,6 +27,29 @@ public final class GroupNodes {
 
     /// @param apart the members that their data or constraints keep from the node
     public record Choice(NodeSummary node, List<String> together, List<ServiceSpec> apart) {}
+
+    /// The active node with the fewest claims that can run all services of a group next to its other tasks.
+    public static Optional<NodeSummary> findFor(ClusterClient manager, VolumeGroup group) {
+        Predicate<Candidate> suitable = group.suitability();
+        var others = new Workload(manager);
+        others.services().removeIf(each -> group.serviceNames().contains(each.name()));
+        Map<String, Long> claims =
+                manager.volumes().claims().stream()
+                        .collect(
+                                Collectors.groupingBy(ClaimSummary::nodeId, Collectors.counting()));
+        return manager.nodes().list().stream()
+                .filter(node -> node.ready() && node.availability() == Availability.ACTIVE)
+                .filter(node -> {
+                    var planned = PlannedNode.of(node);
+                    return suitable.test(planned.candidate())
+                            && group.fits(planned.candidate(), others.capacity(planned));
+                })
+                .min(
+                        Comparator.comparing(
+                                        (NodeSummary node) -> claims.getOrDefault(node.id(), 0L))
+                                .thenComparing(NodeSummary::manager)
+                                .thenComparing(NodeSummary::hostname, NaturalOrder.INSTANCE));
+    }
 
     /// @param dataNode finds the id of the node that has a service's data
     public static Optional<Choice> choose(

@@ -4,13 +4,9 @@ import belt.client.NodeSummary;
 import belt.model.Availability;
 import belt.model.NodeSpec;
 import belt.model.Role;
-import belt.model.ServiceSpec;
 import belt.model.placement.Candidate;
-import belt.model.placement.Constraints;
 import belt.model.placement.HostFacts;
-import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// A node as it will be after a change.
@@ -62,11 +58,6 @@ public record PlannedNode(Candidate candidate, @Nullable NodeSummary present) {
     }
 
     public boolean mayMeet(String constraint) {
-        return Constraints.allMatch(Constraints.parseStored(List.of(constraint)), candidate);
-    }
-
-    /// The first constraint of a spec that it does not meet, as written.
-    Optional<String> findUnmet(ServiceSpec spec) {
-        return spec.constraints().stream().filter(each -> !mayMeet(each)).findFirst();
+        return candidate.mayMeet(constraint);
     }
 }

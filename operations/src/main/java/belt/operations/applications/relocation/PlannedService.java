@@ -5,7 +5,6 @@ import belt.model.ServiceSpec;
 import belt.model.placement.Demand;
 import belt.model.placement.Requirements;
 import java.util.Comparator;
-import java.util.stream.Stream;
 
 /// A service as it will be after a change.
 ///
@@ -36,14 +35,6 @@ record PlannedService(
 
     boolean matchesConstraints(PlannedNode node) {
         return requirements.matchesConstraints(node.candidate());
-    }
-
-    /// Whether it is replicated, and its constraints match one node but none of the others.
-    boolean isPinnedTo(PlannedNode node, Stream<PlannedNode> others) {
-        return spec.replicated()
-                && !spec.constraints().isEmpty()
-                && matchesConstraints(node)
-                && others.noneMatch(this::matchesConstraints);
     }
 
     boolean neverRestarts() {

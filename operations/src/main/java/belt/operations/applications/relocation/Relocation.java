@@ -1,8 +1,14 @@
 package belt.operations.applications.relocation;
 
-import belt.client.NodeSummary;
 import belt.core.BeltException;
 import belt.core.NaturalOrder;
+import belt.model.placement.LocalMount;
+import belt.model.preview.Preview;
+import belt.model.preview.Preview.Cause;
+import belt.model.preview.Preview.Data;
+import belt.model.preview.Preview.DeletedDisk;
+import belt.model.preview.Preview.Reassignment;
+import belt.model.preview.Preview.Stranded;
 import belt.operations.applications.service.ServiceProblem;
 import belt.operations.workspace.invocation.Risks;
 import belt.operations.workspace.plan.Phrase;
@@ -16,177 +22,109 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// What a change of nodes means for tasks, beyond that they move. Nothing is changed yet.
+/// The leader's {@link Preview} of a change, in the words of plans and questions. Nothing is changed yet.
 ///
-/// @param data what stays behind
-/// @param stranded services whose tasks have no other place
-/// @param reassignments default claims that go to another node without their data
-/// @param conflicts new specs that exclude the node of a claim
-/// @param disks those of the machines that are deleted
 /// @param doubt why none of this is known; empty if it is
-public record Relocation(
-        List<Data> data,
-        List<Stranded> stranded,
-        List<Reassignment> reassignments,
-        List<Conflict> conflicts,
-        List<DeletedDisk> disks,
-        String doubt) {
+public record Relocation(Preview preview, String doubt) {
     /// No task is concerned.
-    public static final Relocation NONE =
-            new Relocation(List.of(), List.of(), List.of(), List.of(), List.of(), "");
+    public static final Relocation NONE = new Relocation(Preview.NONE, "");
 
-    /// Why a task that stays with its volumes has no other place.
-    static final String CLAIMED = "its volumes are claimed there";
+    public List<Data> data() {
+        return preview.data();
+    }
 
-    /// The same for a task that stays with the volumes of other services.
-    static final String SHARES_HOST = "it shares its host with a service that has claimed volumes";
+    public List<Stranded> stranded() {
+        return preview.stranded();
+    }
 
-    /// The same when the node comes back before the command ends.
-    static final String WAITS = "stops, and starts again when the node is back";
+    public List<Reassignment> reassignments() {
+        return preview.reassignments();
+    }
 
-    /// Default claims that go to another node without their data.
-    ///
-    /// @param services those that start again there
-    /// @param to the node's name; its machine may not have joined yet
-    /// @param alternative the command that takes the data along
-    public record Reassignment(
-            List<String> volumes,
-            List<String> services,
-            NodeSummary from,
-            String to,
-            String alternative) {}
-
-    /// A new constraint that excludes the node on which a volume of the service is claimed.
-    ///
-    /// @param target the node to suggest for the volume
-    public record Conflict(
-            String service, String constraint, String volume, String node, String target) {
-        public BeltException refusal() {
-            return new BeltException.Refused(
+    /// @throws BeltException.Refused if a new spec excludes the node of a claim
+    public void requireNoConflict() {
+        if (!preview.conflicts().isEmpty()) {
+            Preview.Conflict first = preview.conflicts().getFirst();
+            throw new BeltException.Refused(
                             ServiceProblem.NO_ROOM,
                             "service %s could not run: volume %s is claimed on %s, which does not meet the constraint %s"
-                                    .formatted(service, volume, node, constraint))
+                                    .formatted(
+                                            first.service(),
+                                            first.volume(),
+                                            first.node(),
+                                            first.constraint()))
                     .withDetail(
                             "nothing was changed. Move the volume first; if the current constraints exclude the new node, remove them before the move")
-                    .withRemedy("belt volume move " + volume + " " + target);
+                    .withRemedy(moveCommand(first.volume(), first.target()));
         }
     }
 
-    /// The disk of a machine that is deleted.
-    ///
-    /// @param movable the claimed volumes that can still be moved to another node
-    /// @param otherData descriptions of what the node last reported in addition to its {@link Data}
-    public record DeletedDisk(String node, List<String> movable, List<String> otherData) {}
-
-    /// Data that a service has on a node and will not have elsewhere.
-    ///
-    /// @param service empty for a claimed volume that none uses
-    /// @param replaced whether the service's volume is already claimed on another node
-    public record Data(LocalMount mount, String service, String node, boolean replaced) {
-        public Data(LocalMount mount, String service, String node) {
-            this(mount, service, node, false);
-        }
-
-        /// The wordings share their IDs so that saved plans still apply.
-        private PlannedChange planned(boolean stops, boolean deleted) {
-            Phrase effect =
-                    stops
-                            ? Phrase.of("data.service-stops", ": service {0} stops", service)
-                            : Phrase.of(
-                                    "data.service-continues",
-                                    replaced
-                                            ? ": service {0} already uses another copy"
-                                            : ": service {0} continues without its content",
-                                    service);
-            return PlannedChange.update(
-                    mount.type(),
-                    mount.source(),
-                    Phrase.of(
-                            "data.stays",
-                            deleted ? "is lost with {0}{1}" : "stays behind on {0}{1}",
-                            node,
-                            effect.when(!service.isEmpty())));
-        }
-
-        private String sortKey() {
-            return mount.type()
-                    + " "
-                    + mount.source()
-                    + "  "
-                    + node
-                    + (service.isEmpty() ? "" : ": " + service);
-        }
-
-        private String text() {
-            return (replaced ? "a replaced copy of " : "")
-                    + mount.text()
-                    + (service.isEmpty() ? "" : " of " + service)
-                    + " on "
-                    + node;
-        }
+    private static String moveCommand(String volume, String node) {
+        return "belt volume move " + volume + " " + (node.isEmpty() ? "NODE" : node);
     }
 
-    /// Tasks of a service that no other node takes.
-    ///
-    /// @param tasks their names; none if the service has none there now
-    /// @param reason a constraint, or what the other nodes lack
-    /// @param pinned whether the reason is a constraint
-    /// @param mounts what they keep on the node
-    public record Stranded(
-            String service,
-            String node,
-            List<String> tasks,
-            String reason,
-            boolean pinned,
-            List<LocalMount> mounts) {
-        private PlannedChange planned() {
-            String with =
-                    mounts.stream()
-                            .map(each -> ", with " + each.text())
-                            .collect(Collectors.joining());
-            return PlannedChange.update(
-                            tasks.isEmpty() ? "service" : "task",
-                            tasks.isEmpty() ? service : Risks.named(tasks),
-                            Phrase.of(
-                                    "task.stranded",
-                                    "no other place than {0} ({1}){2}",
-                                    node,
-                                    Phrase.note(reason),
-                                    Phrase.note(with)))
-                    .binding(
-                            tasks,
-                            reason.equals(WAITS),
-                            claimed(),
-                            mounts.stream().map(LocalMount::source).toList());
-        }
-
-        /// Whether they could go if their volumes did.
-        public boolean claimed() {
-            return reason.equals(CLAIMED) || reason.equals(SHARES_HOST);
-        }
-
-        /// The fact, for a message.
-        public String describe() {
-            return "service " + service + " cannot run on any other node (" + reason + ")";
-        }
+    /// The wordings share their IDs so that saved plans still apply.
+    private PlannedChange planned(Data left) {
+        Phrase effect =
+                isStranded(left)
+                        ? Phrase.of("data.service-stops", ": service {0} stops", left.service())
+                        : Phrase.of(
+                                "data.service-continues",
+                                left.replaced()
+                                        ? ": service {0} already uses another copy"
+                                        : ": service {0} continues without its content",
+                                left.service());
+        return PlannedChange.update(
+                left.mount().type(),
+                left.mount().source(),
+                Phrase.of(
+                        "data.stays",
+                        isDeleted(left) ? "is lost with {0}{1}" : "stays behind on {0}{1}",
+                        left.node(),
+                        effect.when(!left.service().isEmpty())));
     }
 
-    public Relocation {
-        data = List.copyOf(data);
-        stranded = List.copyOf(stranded);
-        reassignments = List.copyOf(reassignments);
-        conflicts = List.copyOf(conflicts);
-        disks = List.copyOf(disks);
+    private static String sortKey(Data left) {
+        return left.mount().text()
+                + "  "
+                + left.node()
+                + (left.service().isEmpty() ? "" : ": " + left.service());
+    }
+
+    private static String text(Data left) {
+        return (left.replaced() ? "a replaced copy of " : "")
+                + left.mount().text()
+                + (left.service().isEmpty() ? "" : " of " + left.service())
+                + " on "
+                + left.node();
+    }
+
+    private static PlannedChange planned(Stranded stranded) {
+        List<String> tasks = stranded.tasks();
+        String with =
+                stranded.mounts().stream()
+                        .map(each -> ", with " + each.text())
+                        .collect(Collectors.joining());
+        return PlannedChange.update(
+                        tasks.isEmpty() ? "service" : "task",
+                        tasks.isEmpty() ? stranded.service() : Risks.named(tasks),
+                        Phrase.of(
+                                "task.stranded",
+                                "no other place than {0} ({1}){2}",
+                                stranded.node(),
+                                Phrase.note(stranded.reason()),
+                                Phrase.note(with)))
+                .binding(
+                        tasks,
+                        stranded.cause() == Cause.RETURN,
+                        stranded.cause() == Cause.CLAIM,
+                        stranded.mounts().stream().map(LocalMount::source).toList());
     }
 
     /// For nodes of which no manager can tell.
     public static Relocation unknown(Collection<String> nodes, String why) {
         return new Relocation(
-                List.of(),
-                List.of(),
-                List.of(),
-                List.of(),
-                List.of(),
+                Preview.NONE,
                 "cannot determine which volumes and tasks are on "
                         + Risks.named(nodes.stream().sorted(NaturalOrder.INSTANCE).toList())
                         + " ("
@@ -201,37 +139,43 @@ public record Relocation(
                         each -> each.kind() + " " + each.name() + " " + each.detail().data(),
                         NaturalOrder.INSTANCE);
         return Stream.concat(
-                        data.stream()
-                                .sorted(Comparator.comparing(Data::sortKey, NaturalOrder.INSTANCE))
-                                .map(each -> each.planned(isStranded(each), isDeleted(each))),
-                        stranded.stream().map(Stranded::planned).sorted(order))
+                        data().stream()
+                                .sorted(
+                                        Comparator.comparing(
+                                                Relocation::sortKey, NaturalOrder.INSTANCE))
+                                .map(each -> planned(each)),
+                        stranded().stream().map(each -> planned(each)).sorted(order))
                 .toList();
     }
 
     private boolean isStranded(Data left) {
-        return stranded.stream()
+        return stranded().stream()
                 .anyMatch(tasks ->
                         tasks.service().equals(left.service()) && tasks.node().equals(left.node()));
     }
 
     private boolean isDeleted(Data left) {
-        return disks.stream().anyMatch(disk -> disk.node().equals(left.node()));
+        return preview.disks().stream().anyMatch(disk -> disk.node().equals(left.node()));
     }
 
     /// The commands that move claimed volumes to safety before the change.
     public List<String> alternatives() {
         Set<String> reassigned =
-                reassignments.stream()
+                reassignments().stream()
                         .flatMap(each -> each.volumes().stream())
                         .collect(Collectors.toSet());
         return Stream.concat(
-                        reassignments.stream()
-                                .filter(each -> each.from().ready())
-                                .map(Reassignment::alternative),
-                        disks.stream()
+                        reassignments().stream()
+                                .filter(Reassignment::movable)
+                                .map(each ->
+                                        each.evacuated()
+                                                ? "belt node drain --move-volumes " + each.from()
+                                                : moveCommand(
+                                                        each.volumes().getFirst(), each.to())),
+                        preview.disks().stream()
                                 .flatMap(disk -> disk.movable().stream())
                                 .filter(volume -> !reassigned.contains(volume))
-                                .map(volume -> "belt volume move " + volume + " NODE"))
+                                .map(volume -> moveCommand(volume, "")))
                 .distinct()
                 .toList();
     }
@@ -240,8 +184,8 @@ public record Relocation(
     public Optional<String> findLoss() {
         var lost = new ArrayList<String>();
         var left = new ArrayList<String>();
-        data.forEach(each -> (isDeleted(each) ? lost : left).add(each.text()));
-        for (DeletedDisk disk : disks) {
+        data().forEach(each -> (isDeleted(each) ? lost : left).add(text(each)));
+        for (DeletedDisk disk : preview.disks()) {
             disk.otherData().forEach(each -> lost.add(each + " on " + disk.node()));
         }
         var losses = new ArrayList<String>();
@@ -259,19 +203,19 @@ public record Relocation(
 
     /// Why a command that waits until tasks run elsewhere must not begin.
     public Optional<BeltException> findRefusal() {
-        return stranded.stream()
-                .filter(each -> !each.reason().equals(WAITS))
+        return stranded().stream()
+                .filter(each -> each.cause() != Cause.RETURN)
                 .findFirst()
                 .map(first ->
                         new BeltException.Refused(
                                         ServiceProblem.NO_ROOM,
                                         first.node() + ": " + first.describe())
                                 .withDetail(
-                                        first.claimed()
+                                        first.cause() == Cause.CLAIM
                                                 ? "its tasks keep running; to move them with their volumes:"
                                                 : "its tasks keep running; to stop them until the node is active again:")
                                 .withRemedy(
-                                        (first.claimed()
+                                        (first.cause() == Cause.CLAIM
                                                         ? "belt node drain --move-volumes "
                                                         : "belt node update --availability drain ")
                                                 + first.node()));
@@ -279,13 +223,14 @@ public record Relocation(
 
     /// Without the data of services that an earlier plan has named.
     public Relocation beyond(Relocation agreed) {
-        Set<String> named = agreed.data.stream().map(Data::service).collect(Collectors.toSet());
+        Set<String> named = agreed.data().stream().map(Data::service).collect(Collectors.toSet());
         return new Relocation(
-                data.stream().filter(each -> !named.contains(each.service())).toList(),
-                stranded,
-                reassignments,
-                conflicts,
-                disks,
+                new Preview(
+                        data().stream().filter(each -> !named.contains(each.service())).toList(),
+                        stranded(),
+                        reassignments(),
+                        preview.conflicts(),
+                        preview.disks()),
                 doubt);
     }
 }

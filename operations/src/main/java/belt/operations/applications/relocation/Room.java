@@ -12,6 +12,7 @@ import belt.model.placement.Candidate;
 import belt.model.placement.Capacity;
 import belt.model.placement.Filter;
 import belt.model.placement.HostFacts;
+import belt.model.placement.LocalMount;
 import belt.operations.applications.service.Convergence;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -159,7 +160,7 @@ public final class Room {
         int placed = 0;
         for (ServiceSummary service : those) {
             PlannedService planned = workload.find(service.id()).orElseThrow();
-            if (workload.findObstacle(planned, node).isPresent()) {
+            if (!workload.fits(planned, node)) {
                 continue;
             }
             int before = counts().getOrDefault(service.id(), 0);
@@ -191,7 +192,11 @@ public final class Room {
                         .filter(each -> each.spec().replicated() && each.present().desired() == 0)
                         .filter(each -> each.matchesConstraints(PlannedNode.of(node)))
                         .map(PlannedService::present)
-                        .flatMap(service -> LocalMount.unclaimed(service, claims).stream());
+                        .flatMap(service ->
+                                LocalMount.unclaimed(
+                                        service.spec(),
+                                        claims.stream().map(ClaimSummary::volume).toList())
+                                        .stream());
         return Stream.concat(
                         claims.stream()
                                 .filter(claim -> claim.nodeId().equals(node.id()))

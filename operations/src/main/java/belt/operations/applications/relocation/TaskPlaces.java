@@ -17,7 +17,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/// Which tasks are on which node in a {@link Forecast}. A cluster may have very many, so only those that matter are read, and they
+/// Which tasks are on which node in a {@link Workload}. A cluster may have very many, so only those that matter are read, and they
 /// are stored as groups. Not thread-safe.
 final class TaskPlaces {
     /// Ids in the filter of one request.
@@ -78,7 +78,7 @@ final class TaskPlaces {
                 node, key -> key.nodeId().equals(node) && key.state().after(TaskState.PENDING));
     }
 
-    /// By service id, the tasks that the forecast has moved to a node.
+    /// By service id, the tasks that that copy has moved to a node.
     Map<String, Long> countArrived(String node) {
         return count(node, key -> !key.nodeId().equals(node));
     }
@@ -95,20 +95,6 @@ final class TaskPlaces {
                 .flatMap(node ->
                         select(node, key -> key.live() && key.serviceId().equals(service)).stream())
                 .min(Comparator.comparingLong(PlacedTask::slot));
-    }
-
-    /// The key of the node on which a task is in this forecast.
-    Optional<String> findNode(PlacedTask task) {
-        return byNode.entrySet().stream()
-                .filter(each ->
-                        each.getValue().getOrDefault(task.group(), new BitSet(0)).get(task.index()))
-                .map(Map.Entry::getKey)
-                .findFirst();
-    }
-
-    /// The tasks of a service that have no node yet.
-    List<PlacedTask> unassigned(String service) {
-        return select("", key -> key.live() && key.serviceId().equals(service));
     }
 
     /// Those that may have written something there, also if they have ended.

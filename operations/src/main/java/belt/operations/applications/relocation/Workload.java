@@ -21,7 +21,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// A copy of the cluster's services and tasks, to which the scheduler's filters are applied. Only reads the cluster. Not thread-safe.
+/// A copy of the cluster's services and tasks, for the autoscaler's {@link Room} and for {@link GroupNodes}.
+/// Only reads the cluster. Not thread-safe.
 final class Workload {
     private final ClusterClient client;
     private final TaskPlaces tasks;
@@ -48,10 +49,6 @@ final class Workload {
 
     void put(PlannedService service) {
         services.put(service.id(), service);
-    }
-
-    void remove(String id) {
-        services.remove(id);
     }
 
     /// What is left on a node next to its tasks, including those that global services will start there.
@@ -89,7 +86,7 @@ final class Workload {
     }
 
     /// The first filter that a node fails regardless of its tasks.
-    Optional<Filter> findFailed(PlannedService service, PlannedNode node) {
+    private Optional<Filter> findFailed(PlannedService service, PlannedNode node) {
         Candidate candidate = node.candidate();
         // The networks are read only if the answer depends on them.
         Requirements requirements =
@@ -117,42 +114,16 @@ final class Workload {
                 .anyMatch(encryptedNetworks::contains);
     }
 
-    /// Why a node takes no further task of a service.
-    Optional<String> findObstacle(PlannedService service, PlannedNode node) {
+    /// Whether a node takes another task of a service.
+    boolean fits(PlannedService service, PlannedNode node) {
         Demand demand = service.demand();
-        if (demand.needsRoom()) {
-            Capacity capacity = capacity(node);
-            long replicas =
-                    tasks.countOwn(node.key()).getOrDefault(service.id(), 0L)
-                            + tasks.countArrived(node.key()).getOrDefault(service.id(), 0L);
-            for (Filter filter : List.of(Filter.values()).reversed()) {
-                if (!filter.passes(demand, capacity, replicas)) {
-                    return Optional.of(
-                            findDetail(filter, demand, capacity)
-                                    .orElseGet(() -> filter.summary(node.candidate())));
-                }
-            }
-        }
-        return findFailed(service, node).map(filter -> filter.summary(node.candidate()));
-    }
-
-    private static Optional<String> findDetail(Filter failed, Demand demand, Capacity capacity) {
-        return switch (failed) {
-            case MAX_REPLICAS ->
-                    Optional.of(
-                            "the limit of " + demand.maxReplicas() + " for each node is reached");
-            case HOST_PORTS ->
-                    demand.hostPorts().stream()
-                            .filter(capacity::isInUse)
-                            .findFirst()
-                            .map(each -> "port " + each + " is in use");
-            case RESOURCES ->
-                    capacity.missing(demand).stream()
-                            .sorted()
-                            .findFirst()
-                            .map(kind -> "not enough " + kind + " left");
-            default -> Optional.empty();
-        };
+        long replicas =
+                demand.needsRoom()
+                        ? tasks.countOwn(node.key()).getOrDefault(service.id(), 0L)
+                                + tasks.countArrived(node.key()).getOrDefault(service.id(), 0L)
+                        : 0;
+        return (!demand.needsRoom() || Filter.hasRoom(demand, capacity(node), replicas))
+                && findFailed(service, node).isEmpty();
     }
 
     /// Moves each task to the first target that takes it. If one does not fit, none is moved.
@@ -167,8 +138,7 @@ final class Workload {
             PlannedService service = find(task.serviceId()).orElseThrow();
             Optional<PlannedNode> to =
                     targets.stream()
-                            .filter(node ->
-                                    service.permits(node) && findObstacle(service, node).isEmpty())
+                            .filter(node -> service.permits(node) && fits(service, node))
                             .findFirst();
             if (to.isEmpty() || service.neverRestarts()) {
                 moved.forEach((each, node) -> tasks.move(each, node, from.apply(each)));

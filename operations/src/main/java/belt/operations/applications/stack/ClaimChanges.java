@@ -6,8 +6,9 @@ import belt.client.NodeSummary;
 import belt.core.BeltException;
 import belt.model.ProjectMount;
 import belt.model.ServiceVolumes;
+import belt.model.placement.VolumeGroup;
+import belt.operations.applications.relocation.GroupNodes;
 import belt.operations.applications.relocation.PlannedNode;
-import belt.operations.applications.relocation.VolumeGroup;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -47,7 +48,7 @@ record ClaimChanges(ClusterClient manager) {
                         .findFirst()
                         .map(PlannedNode::present)
                         .or(() -> shared)
-                        .or(() -> group.findNode(manager));
+                        .or(() -> GroupNodes.findFor(manager, group));
         if (node.isEmpty()) {
             return false;
         }

@@ -7,8 +7,8 @@ import belt.model.ProjectMount;
 import belt.model.ServiceSpec;
 import belt.model.ServiceVolumes;
 import belt.model.SingleWriterRule;
+import belt.model.placement.VolumeGroup;
 import belt.operations.applications.relocation.PlannedNode;
-import belt.operations.applications.relocation.VolumeGroup;
 import belt.operations.workspace.invocation.Risks;
 import java.util.List;
 import java.util.Optional;
@@ -98,7 +98,7 @@ record ClaimChecks(VolumeState state) {
                                         ? "belt volume move " + volume + " " + first.name()
                                         : claimCommand(volume, node));
             }
-            if (!stored && !group.allows(node)) {
+            if (!stored && !group.allows(node.candidate())) {
                 throw new BeltException.Refused(
                                 StackProblem.CLAIM,
                                 "volume %s has its data on %s, which the constraints of %s exclude"

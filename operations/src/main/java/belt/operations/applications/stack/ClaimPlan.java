@@ -6,7 +6,7 @@ import belt.model.Mount;
 import belt.model.ServiceSpec;
 import belt.model.ServiceVolumes;
 import belt.model.UpdateOrder;
-import belt.operations.applications.relocation.VolumeGroup;
+import belt.model.placement.VolumeGroup;
 import belt.operations.workspace.invocation.Risks;
 import belt.operations.workspace.plan.Phrase;
 import java.util.ArrayList;
@@ -164,7 +164,7 @@ public record ClaimPlan(
                         claimed.stream().filter(name -> !ServiceVolumes.isPerSlot(name)).toList(),
                         services)) {
             checks.requireCommonNode(group);
-            if (group.needsSeveralNodes(state.nodes())) {
+            if (group.needsSeveralNodes(state.candidates())) {
                 notices.add(
                         "the claim on %s keeps all tasks of %s on one node, but no node can run them all"
                                 .formatted(

@@ -3,9 +3,9 @@ package belt.operations.applications.stack;
 import belt.client.ClaimSummary;
 import belt.client.NodeSummary;
 import belt.model.ServiceVolumes;
+import belt.model.placement.VolumeGroup;
+import belt.model.preview.Preview;
 import belt.operations.applications.relocation.Forecast;
-import belt.operations.applications.relocation.Relocation;
-import belt.operations.applications.relocation.VolumeGroup;
 import belt.operations.workspace.plan.Phrase;
 import belt.operations.workspace.plan.PlannedChange;
 import java.util.Optional;
@@ -55,7 +55,7 @@ public sealed interface ClaimStep extends StackStep {
         }
     }
 
-    record ReassignClaims(Relocation.Reassignment reassignment) implements ClaimStep {
+    record ReassignClaims(Preview.Reassignment reassignment) implements ClaimStep {
         @Override
         public PlannedChange planned() {
             return PlannedChange.update(

@@ -1,7 +1,8 @@
 package belt.operations.applications.stack;
 
+import belt.core.BeltException;
 import belt.model.ServiceVolumes;
-import belt.operations.applications.relocation.VolumeGroup;
+import belt.model.placement.VolumeGroup;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -157,7 +158,7 @@ final class DefaultClaims {
                         name,
                         claimed.stream().filter(each -> !ServiceVolumes.isPerSlot(each)).toList(),
                         request.services());
-        return group.needsSeveralNodes(state.nodes())
+        return group.needsSeveralNodes(state.candidates())
                 ? Optional.of("no single node can run " + String.join(", ", group.serviceNames()))
                 : Optional.empty();
     }

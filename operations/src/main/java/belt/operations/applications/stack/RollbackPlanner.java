@@ -12,6 +12,7 @@ import belt.model.ProjectMount;
 import belt.model.ServiceSpec;
 import belt.model.ServiceVolumes;
 import belt.model.exposure.Entrances;
+import belt.model.preview.Preview;
 import belt.model.state.Release;
 import belt.model.state.StackReleases;
 import belt.operations.applications.bind.BindProblem;
@@ -116,11 +117,11 @@ public final class RollbackPlanner {
 
         Relocation relocation = plan.relocation(manager);
         if (!relocation.reassignments().isEmpty()) {
-            Relocation.Reassignment move = relocation.reassignments().getFirst();
+            Preview.Reassignment move = relocation.reassignments().getFirst();
             String volume = move.volumes().getFirst();
             throw cannotRestore(
                             "its services ran on %s, but volume %s is on %s"
-                                    .formatted(move.to(), volume, move.from().hostname()))
+                                    .formatted(move.to(), volume, move.from()))
                     .withRemedy("belt volume move " + volume + " " + move.to());
         }
         return new Rollback(

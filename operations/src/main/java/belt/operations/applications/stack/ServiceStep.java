@@ -166,7 +166,7 @@ public sealed interface ServiceStep extends StackStep {
 
         @Override
         public void applyTo(Forecast forecast) {
-            forecast.changeService(id, _ -> spec);
+            forecast.changeService(spec);
         }
     }
 

@@ -8,6 +8,7 @@ import belt.model.NetworkSpec;
 import belt.model.ServiceSpec;
 import belt.model.ServiceVolumes;
 import belt.model.TaskBudget;
+import belt.model.preview.Preview;
 import belt.model.route.Route;
 import belt.operations.access.api.Apis;
 import belt.operations.applications.image.ServiceBuild;
@@ -283,7 +284,7 @@ public record StackPlan(String stack, List<StackStep> steps) implements Plan<Sta
 
     /// This plan with reassignments that the operator has accepted. Each follows the deployment of its services, so that an earlier failure
     /// leaves them with their data.
-    public StackPlan reassigning(List<Relocation.Reassignment> reassignments) {
+    public StackPlan reassigning(List<Preview.Reassignment> reassignments) {
         var all = new ArrayList<>(steps);
         reassignments.forEach(each ->
                 findStepBefore(each)
@@ -298,7 +299,7 @@ public record StackPlan(String stack, List<StackStep> steps) implements Plan<Sta
     /// waits for such a service in between.
     ///
     /// @return empty if the claims need not wait for any step
-    public Optional<StackStep> findStepBefore(Relocation.Reassignment reassignment) {
+    public Optional<StackStep> findStepBefore(Preview.Reassignment reassignment) {
         StackStep last = null;
         var users = new HashSet<>(reassignment.services());
         for (StackStep step : steps) {

@@ -12,6 +12,7 @@ import belt.model.exposure.RouteComparison;
 import belt.model.image.ClusterImage;
 import belt.model.image.ImageName;
 import belt.model.placement.HostGroups;
+import belt.model.preview.Preview;
 import belt.operations.access.api.Apis;
 import belt.operations.access.api.Polling;
 import belt.operations.applications.bind.BindImage;
@@ -20,7 +21,6 @@ import belt.operations.applications.image.ImageDelivery;
 import belt.operations.applications.image.ImageInspector;
 import belt.operations.applications.image.ServiceBuild;
 import belt.operations.applications.relocation.ClaimReassigner;
-import belt.operations.applications.relocation.Relocation;
 import belt.operations.applications.service.Convergence;
 import belt.operations.applications.service.Dependency;
 import belt.operations.workspace.invocation.Reporter;
@@ -158,7 +158,7 @@ public final class StackRun {
         return convergence.isNodeDown(service);
     }
 
-    void reassign(Relocation.Reassignment reassignment) throws InterruptedException {
+    void reassign(Preview.Reassignment reassignment) throws InterruptedException {
         new ClaimReassigner(apis, out, convergence).run(List.of(reassignment));
     }
 

@@ -15,6 +15,7 @@ import belt.model.NodeVolumes;
 import belt.model.ServiceSpec;
 import belt.model.ServiceVolumes;
 import belt.model.SingleWriterRule;
+import belt.model.placement.Candidate;
 import belt.model.state.Release;
 import belt.operations.applications.bind.Bind;
 import belt.operations.applications.relocation.PlannedNode;
@@ -223,5 +224,9 @@ public record VolumeState(
                 .flatMap(id -> findNode(id).stream())
                 .sorted(Comparator.comparing(PlannedNode::name, NaturalOrder.INSTANCE))
                 .toList();
+    }
+
+    List<Candidate> candidates() {
+        return nodes.stream().map(PlannedNode::candidate).toList();
     }
 }

@@ -10,7 +10,7 @@ import belt.model.Availability;
 import belt.model.ProjectMount;
 import belt.model.RestartCondition;
 import belt.model.placement.HostGroup;
-import belt.operations.applications.relocation.LocalMount;
+import belt.model.placement.LocalMount;
 import belt.operations.workspace.invocation.Risks;
 import belt.operations.workspace.plan.Phrase;
 import belt.operations.workspace.plan.PlannedChange;
@@ -83,12 +83,14 @@ public record VolumeMove(ClaimedVolume volume, String to) {
     /// What else the tasks of some volumes keep on their node, in words.
     public static Optional<String> findLoss(List<ClaimedVolume> group) {
         List<ClaimSummary> claims = group.stream().map(ClaimedVolume::claim).toList();
+        List<String> claimed = claims.stream().map(ClaimSummary::volume).toList();
         List<String> left =
                 group.stream()
                         .flatMap(volume -> volume.services().stream())
                         .flatMap(service ->
-                                LocalMount.unclaimed(service, claims).stream()
-                                        .filter(mount -> claims.stream().noneMatch(mount::isPathOf))
+                                LocalMount.unclaimed(service.spec(), claimed).stream()
+                                        .filter(mount ->
+                                                claimed.stream().noneMatch(mount::isPathOf))
                                         .map(mount -> mount.text() + " of " + service.name()))
                         .distinct()
                         .toList();

@@ -11,6 +11,7 @@ import belt.model.Availability;
 import belt.model.NodeSpec;
 import belt.model.ServiceVolumes;
 import belt.model.UpdateConfig;
+import belt.model.preview.Preview;
 import belt.model.route.ProxyLabels;
 import belt.operations.access.api.Apis;
 import belt.operations.access.api.DnsWithdrawer;
@@ -168,7 +169,7 @@ public final class Evacuation {
     /// that have no other place: they are not waited for.
     ///
     /// @param reassignments carried out while the node is still in the cluster, so that an interrupted command finds them again
-    void remove(String nodeId, boolean isManager, List<Relocation.Reassignment> reassignments)
+    void remove(String nodeId, boolean isManager, List<Preview.Reassignment> reassignments)
             throws InterruptedException {
         if (isManager) {
             nodeChanges.setRole(nodeId, false);

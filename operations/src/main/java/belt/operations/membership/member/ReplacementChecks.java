@@ -4,6 +4,7 @@ import belt.client.NodeSummary;
 import belt.core.BeltException;
 import belt.core.ShellWords;
 import belt.model.NodeState;
+import belt.model.preview.Preview;
 import belt.operations.access.api.Apis;
 import belt.operations.access.api.SwarmProblem;
 import belt.operations.applications.relocation.Forecast;
@@ -79,8 +80,8 @@ public final class ReplacementChecks {
         if (old.state() == NodeState.DOWN) {
             return;
         }
-        for (Relocation.Stranded each : relocation.stranded()) {
-            if (each.claimed()) {
+        for (Preview.Stranded each : relocation.stranded()) {
+            if (each.cause() == Preview.Cause.CLAIM) {
                 throw new BeltException.Refused(
                                 ServiceProblem.NO_ROOM,
                                 old.hostname() + " cannot be replaced: " + each.describe())
@@ -90,7 +91,7 @@ public final class ReplacementChecks {
                                         + " "
                                         + next.name());
             }
-            if (each.pinned()) {
+            if (each.cause() == Preview.Cause.CONSTRAINT) {
                 throw new BeltException.Conflict(
                                 JoinProblem.PINNED,
                                 old.hostname() + " cannot be replaced: " + each.describe())

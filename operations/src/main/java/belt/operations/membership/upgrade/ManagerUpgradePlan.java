@@ -1,8 +1,14 @@
 package belt.operations.membership.upgrade;
 
+import belt.client.ClaimSummary;
+import belt.client.ClusterClient;
 import belt.client.NodeSummary;
+import belt.client.ServiceSummary;
 import belt.core.BeltException;
+import belt.core.Constraint;
 import belt.model.Role;
+import belt.model.placement.Constraints;
+import belt.model.placement.LocalMount;
 import belt.operations.access.api.Apis;
 import belt.operations.access.api.MachineNodes;
 import belt.operations.access.api.Managers;
@@ -270,7 +276,8 @@ public record ManagerUpgradePlan(
 
     /// What becomes of tasks: a demoted manager loses those that must run on a manager, a stopped one all.
     public Relocation relocation(Apis apis) throws InterruptedException {
-        Forecast forecast = Forecast.of(apis.manager().client());
+        ClusterClient manager = apis.manager().client();
+        Forecast forecast = Forecast.of(manager);
         for (Step step : steps) {
             NodeSummary node = step.node();
             if (step.change() != null && step.change().down()) {
@@ -281,7 +288,25 @@ public record ManagerUpgradePlan(
             forecast.settle();
             forecast.change(node, node.spec().withRole(Role.MANAGER));
         }
-        return forecast.result();
+        if (stopped() > 0) {
+            return forecast.result();
+        }
+        Relocation relocation = forecast.resultOrDoubt();
+        return relocation.doubt().isEmpty() || hasDataThatFollowsRoles(manager)
+                ? relocation
+                : Relocation.NONE;
+    }
+
+    /// Whether a service may continue on another node without its data when a role changes.
+    private static boolean hasDataThatFollowsRoles(ClusterClient manager) {
+        List<String> claimed =
+                manager.volumes().claims().stream().map(ClaimSummary::volume).toList();
+        return manager.services().list().stream()
+                .map(ServiceSummary::spec)
+                .filter(spec ->
+                        !spec.mode().isPerNode() && !LocalMount.unclaimed(spec, claimed).isEmpty())
+                .flatMap(spec -> Constraints.parseStored(spec.constraints()).stream())
+                .anyMatch(constraint -> constraint.attribute() == Constraint.Attribute.ROLE);
     }
 
     /// How many machines are stopped for their new size.

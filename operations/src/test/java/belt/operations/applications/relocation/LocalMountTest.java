@@ -3,6 +3,7 @@ package belt.operations.applications.relocation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import belt.core.json.JsonObject;
+import belt.model.placement.LocalMount;
 import belt.spec.json.TaskSpecJson;
 import java.util.List;
 import java.util.Map;

@@ -3,13 +3,16 @@ package belt.operations.applications.relocation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import belt.core.Secret;
-import belt.operations.applications.relocation.Relocation.Data;
-import belt.operations.applications.relocation.Relocation.Stranded;
+import belt.model.placement.LocalMount;
+import belt.model.preview.Preview;
+import belt.model.preview.Preview.Data;
+import belt.model.preview.Preview.Stranded;
 import belt.operations.workspace.plan.PlannedChange;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class RelocationPlanTest {
+    private static final String CLAIMED = "its volumes are claimed there";
     private static final LocalMount FILES = new LocalMount("volume", "files");
 
     @Test
@@ -27,18 +30,19 @@ class RelocationPlanTest {
         assertThat(inputs("no room", List.of()))
                 .isEqualTo(inputs("insufficient memory", List.of()))
                 .isNotEqualTo(inputs("no room", List.of(FILES)))
-                .isNotEqualTo(inputs(Relocation.CLAIMED, List.of()));
+                .isNotEqualTo(inputs(CLAIMED, List.of()));
     }
 
     @Test
     void describesAReplacedCopyOnADeletedDiskWithoutInvalidatingSavedPlans() {
         var relocation =
                 new Relocation(
-                        List.of(new Data(FILES, "web", "n1", true)),
-                        List.of(),
-                        List.of(),
-                        List.of(),
-                        List.of(new Relocation.DeletedDisk("n1", List.of(), List.of())),
+                        new Preview(
+                                List.of(new Data(FILES, "web", "n1", true)),
+                                List.of(),
+                                List.of(),
+                                List.of(),
+                                List.of(new Preview.DeletedDisk("n1", List.of(), List.of()))),
                         "");
         PlannedChange saved =
                 planned(List.of(new Data(FILES, "web", "n1")), "no room", List.of()).getFirst();
@@ -58,7 +62,15 @@ class RelocationPlanTest {
 
     private static List<PlannedChange> planned(
             List<Data> data, String reason, List<LocalMount> mounts) {
-        var db = new Stranded("db", "n1", List.of("db.1"), reason, false, mounts);
-        return new Relocation(data, List.of(db), List.of(), List.of(), List.of(), "").planned();
+        var db =
+                new Stranded(
+                        "db",
+                        "n1",
+                        List.of("db.1"),
+                        reason.equals(CLAIMED) ? Preview.Cause.CLAIM : Preview.Cause.OTHER,
+                        reason,
+                        mounts);
+        return new Relocation(new Preview(data, List.of(db), List.of(), List.of(), List.of()), "")
+                .planned();
     }
 }

@@ -31,6 +31,8 @@ import belt.model.TaskId;
 import belt.model.Usage;
 import belt.model.health.ClusterProblem;
 import belt.model.health.ServiceVerdict;
+import belt.model.preview.Preview;
+import belt.model.preview.Proposal;
 import belt.store.View;
 import java.time.Duration;
 import java.util.Collection;
@@ -72,6 +74,9 @@ public interface ClusterControl {
     ///
     /// @param services all if empty
     Balance balance(Set<ServiceId> services);
+
+    /// What a change would do to tasks and their data. Changes nothing.
+    Preview preview(Proposal proposal) throws InterruptedException;
 
     /// Replaces some tasks by the rules of their service's updates.
     ///

@@ -1,5 +1,7 @@
 package belt.http.swarm.service;
 
+import belt.core.codec.MalformedException;
+import belt.core.codec.RecordCodec;
 import belt.http.server.Exchange;
 import belt.http.server.Permission;
 import belt.http.server.Router;
@@ -15,8 +17,12 @@ import belt.model.ServiceId;
 import belt.model.ServiceSpec;
 import belt.model.TaskBudget;
 import belt.model.TaskId;
+import belt.model.preview.Preview;
+import belt.model.preview.Proposal;
+import belt.spec.ApiError;
 import belt.spec.json.JsonWriter;
 import java.io.IOException;
+import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Set;
@@ -54,7 +60,33 @@ public final class PlacementApi {
                         "GET",
                         "/belt/v1/task-budget",
                         gate.onLeader((exchange, _, leading) -> budget(exchange, leading)))
+                .on(
+                        Permission.READ,
+                        "POST",
+                        "/belt/v1/preview",
+                        gate.onLeader(PlacementApi::preview))
                 .on("POST", "/belt/v1/services/{id}/move", gate.onLeader(PlacementApi::move));
+    }
+
+    private static void preview(
+            Exchange exchange, List<String> parts, LocalNode.Standing.Leading leading)
+            throws IOException, InterruptedException {
+        Proposal proposal;
+        try {
+            proposal =
+                    RecordCodec.of(Proposal.class)
+                            .decode(
+                                    Base64.getDecoder()
+                                            .decode(Requests.body(exchange).text("Payload")));
+        } catch (MalformedException | IllegalArgumentException e) {
+            throw ApiError.badRequest("invalid proposal: " + e.getMessage());
+        }
+        byte[] preview = RecordCodec.of(Preview.class).encode(leading.control().preview(proposal));
+        exchange.json(
+                200,
+                json ->
+                        json.object(o ->
+                                o.text("Payload", Base64.getEncoder().encodeToString(preview))));
     }
 
     private static void budget(Exchange exchange, LocalNode.Standing.Leading leading)

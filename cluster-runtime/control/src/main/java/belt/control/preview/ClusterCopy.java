@@ -1,0 +1,302 @@
+package belt.control.preview;
+
+import belt.control.scheduler.TrialScheduler;
+import belt.model.Availability;
+import belt.model.EngineDescription;
+import belt.model.Membership;
+import belt.model.Meta;
+import belt.model.Node;
+import belt.model.NodeDescription;
+import belt.model.NodeId;
+import belt.model.NodeSpec;
+import belt.model.NodeState;
+import belt.model.NodeStatus;
+import belt.model.NodeVolumes;
+import belt.model.Platform;
+import belt.model.Resources;
+import belt.model.Service;
+import belt.model.ServiceId;
+import belt.model.ServiceSpec;
+import belt.model.ServiceVolumes;
+import belt.model.Task;
+import belt.model.TaskId;
+import belt.model.TaskState;
+import belt.model.TaskStatus;
+import belt.model.VolumeClaim;
+import belt.model.placement.Candidate;
+import belt.model.placement.Demand;
+import belt.model.placement.HostFacts;
+import belt.model.placement.HostGroups;
+import belt.model.placement.LocalMount;
+import belt.model.placement.Requirements;
+import belt.model.preview.Proposal;
+import belt.model.preview.Proposal.Step;
+import belt.store.Action;
+import belt.store.Entry;
+import belt.store.SoftChange;
+import belt.store.Store;
+import belt.store.View;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// A copy of the store with a scheduler of its own, used by one thread. It has only the tasks that can matter to a proposal.
+final class ClusterCopy implements AutoCloseable {
+    /// Of one service. They only compete for room that a proposal adds.
+    private static final int MAX_PENDING = 10_000;
+
+    private final Store store;
+    private final Instant now;
+    private final Map<NodeId, HostFacts> joining = new HashMap<>();
+    private final TrialScheduler scheduler;
+    private final Set<TaskId> added = new HashSet<>();
+
+    /// Nothing else reads or writes this store, so the view may be kept.
+    private final View view;
+
+    ClusterCopy(Store original, Proposal proposal, Instant now) {
+        this.now = now;
+        store = original.copy(live -> relevantTasks(live, proposal));
+        view = store.read(tables -> tables);
+        // After an election, nodes are unknown until their next heartbeat.
+        List.copyOf(view.nodes()).stream()
+                .filter(node -> node.status().state() == NodeState.UNKNOWN)
+                .filter(node ->
+                        node.membership() == Membership.ACCEPTED
+                                && !node.description().hostname().isEmpty())
+                .forEach(node -> put(node, NodeState.READY));
+        scheduler = new TrialScheduler(store, now, this::candidate);
+    }
+
+    private static Stream<Task> relevantTasks(View view, Proposal proposal) {
+        var nodes = new HashSet<NodeId>();
+        var changed = new HashSet<ServiceId>();
+        for (Step step : proposal.steps()) {
+            switch (step) {
+                case Step.SetNode(var id, _) -> nodes.add(id);
+                case Step.Evacuate(var id, _) -> nodes.add(id);
+                case Step.PutService(var spec) ->
+                        view.serviceByName(spec.name())
+                                .filter(each ->
+                                        !isPlain(spec)
+                                                || !each.spec()
+                                                        .task()
+                                                        .placement()
+                                                        .equals(spec.task().placement()))
+                                .ifPresent(each -> changed.add(each.id()));
+                default -> {}
+            }
+        }
+        Stream<Task> ofServices =
+                view.services().stream()
+                        .filter(each -> changed.contains(each.id()) || !isPlain(each.spec()))
+                        .flatMap(each -> {
+                            Collection<Task> all = view.tasksOf(each.id());
+                            return Stream.concat(
+                                    all.stream().filter(task -> task.number() != 0),
+                                    all.stream()
+                                            .filter(task -> task.number() == 0)
+                                            .limit(MAX_PENDING));
+                        });
+        return Stream.concat(ofServices, nodes.stream().flatMap(id -> view.tasksOn(id).stream()));
+    }
+
+    /// Whether the tasks of a service are in nobody's way and tied to nothing: where one fits, all do.
+    static boolean isPlain(ServiceSpec spec) {
+        return !Demand.of(spec.name(), spec).needsRoom()
+                && !new ServiceVolumes(spec).isClaimable()
+                && !HostGroups.appliesTo(spec);
+    }
+
+    /// Its collections change with the copy.
+    View view() {
+        return view;
+    }
+
+    TrialScheduler scheduler() {
+        return scheduler;
+    }
+
+    Node node(NodeId id) {
+        return view.node(id).orElseThrow();
+    }
+
+    List<Node> usableNodes() {
+        return view.nodes().stream().filter(Node::usable).toList();
+    }
+
+    boolean isJoining(Node node) {
+        return joining.containsKey(node.id());
+    }
+
+    /// Whether the cluster has this task too.
+    boolean isOriginal(Task task) {
+        return !added.contains(task.id());
+    }
+
+    Candidate candidate(Node node) {
+        HostFacts host = joining.get(node.id());
+        return host == null
+                ? Candidate.of(node)
+                : new Candidate(
+                        "",
+                        node.description().hostname(),
+                        "",
+                        node.role(),
+                        node.spec().labels(),
+                        node.usable(),
+                        host);
+    }
+
+    /// A conflict is ignored: the real request will be refused for it.
+    void apply(Action... actions) {
+        store.apply(new Entry(now, List.of(List.of(actions))));
+    }
+
+    void put(Node node, NodeState state) {
+        apply(
+                new Action.PutNode(
+                        node.withStatus(new NodeStatus(state, "", node.status().address())),
+                        Action.ANY_VERSION));
+    }
+
+    NodeId join(Step.Join machine) {
+        var id = new NodeId("joining " + machine.name());
+        joining.put(id, machine.host());
+        var description =
+                new NodeDescription(
+                        machine.name(),
+                        new Platform("", ""),
+                        Resources.NONE,
+                        new EngineDescription("", Map.of(), List.of()),
+                        new NodeDescription.TlsInfo("", "", ""),
+                        "");
+        put(
+                new Node(
+                        id,
+                        0,
+                        Meta.NEW,
+                        new NodeSpec("", machine.labels(), machine.role(), Availability.ACTIVE),
+                        machine.role(),
+                        Membership.ACCEPTED,
+                        description,
+                        new NodeStatus(NodeState.READY, "", ""),
+                        null),
+                NodeState.READY);
+        return id;
+    }
+
+    /// Adds a task for the scheduler to place.
+    ///
+    /// @param node only for a global service
+    TaskId addTask(Service service, long slot, @Nullable NodeId node) {
+        var task =
+                new Task(
+                        new TaskId("proposed " + added.size()),
+                        0,
+                        new Meta(0, now, now),
+                        service.id(),
+                        service.specVersion(),
+                        slot,
+                        node,
+                        TaskStatus.of(TaskState.PENDING, now),
+                        TaskState.RUNNING,
+                        service.jobIteration());
+        added.add(task.id());
+        store.soft(List.of(new SoftChange.PutTask(task)));
+        return task.id();
+    }
+
+    /// Stops tasks, as the orchestrator and their nodes would.
+    void stop(Collection<Task> tasks) {
+        List<Long> numbers = dropUnplaced(tasks);
+        apply(
+                new Action.DesireTasks(numbers, TaskState.SHUTDOWN),
+                new Action.ReportTasks(
+                        numbers.stream()
+                                .map(number ->
+                                        new Action.TaskReport(
+                                                number,
+                                                TaskState.SHUTDOWN,
+                                                now,
+                                                "",
+                                                "",
+                                                null,
+                                                List.of()))
+                                .toList()));
+    }
+
+    void delete(Collection<Task> tasks) {
+        apply(new Action.RemoveTasks(dropUnplaced(tasks)));
+    }
+
+    /// @return the numbers of the others
+    private List<Long> dropUnplaced(Collection<Task> tasks) {
+        List<Long> placed = tasks.stream().map(Task::number).filter(number -> number != 0).toList();
+        store.soft(
+                tasks.stream()
+                        .filter(task -> task.number() == 0)
+                        .map(task -> new SoftChange.DropTask(task.id()))
+                        .toList());
+        return placed;
+    }
+
+    /// Lets the scheduler treat a volume like a new one, because its content comes with a move or a restore.
+    void forget(VolumeClaim claim) {
+        apply(new Action.RemoveClaim(claim.volume(), Action.ANY_VERSION));
+        var holders = new HashSet<>(view.copies(claim.volume()).keySet());
+        holders.add(claim.node());
+        for (NodeId holder : holders) {
+            NodeVolumes report = report(holder);
+            var rest =
+                    new NodeVolumes(
+                            report.volumes().stream()
+                                    .filter(each -> !each.name().equals(claim.volume()))
+                                    .toList(),
+                            report.retained(),
+                            report.paths());
+            apply(
+                    new Action.PutResource(
+                            NodeVolumes.KIND.encode(holder.value(), rest), Action.ANY_VERSION));
+        }
+    }
+
+    NodeVolumes report(NodeId node) {
+        return view.find(NodeVolumes.KIND, node.value()).orElse(NodeVolumes.NONE);
+    }
+
+    /// The local mounts of a task, with the names that they have on its node.
+    Stream<LocalMount> mounts(Task task, Node node) {
+        String slot = task.slot() == 0 ? node.id().value() : Long.toString(task.slot());
+        return view.spec(task.serviceId(), task.specVersion()).stream()
+                .flatMap(spec ->
+                        LocalMount.in(spec.task()).stream()
+                                .map(mount ->
+                                        mount.with(".Service.Name", spec.name())
+                                                .with(".Task.Slot", slot)
+                                                .with(
+                                                        ".Node.Hostname",
+                                                        node.description().hostname())));
+    }
+
+    /// Whether a service is replicated, and its constraints match one node but none of the others.
+    boolean isPinned(ServiceSpec spec, Node node, List<Node> others) {
+        if (!spec.replicated() || spec.constraints().isEmpty()) {
+            return false;
+        }
+        var requirements = Requirements.of(spec);
+        return requirements.matchesConstraints(candidate(node))
+                && others.stream().map(this::candidate).noneMatch(requirements::matchesConstraints);
+    }
+
+    @Override
+    public void close() {
+        scheduler.close();
+    }
+}

@@ -1,0 +1,225 @@
+package belt.control.preview;
+
+import belt.control.ops.ServiceClaims;
+import belt.control.volume.BindVolumes;
+import belt.control.volume.VolumeLocations;
+import belt.model.Availability;
+import belt.model.Meta;
+import belt.model.NetworkAttachmentConfig;
+import belt.model.Node;
+import belt.model.NodeId;
+import belt.model.NodeSpec;
+import belt.model.NodeState;
+import belt.model.Service;
+import belt.model.ServiceId;
+import belt.model.ServiceSpec;
+import belt.model.ServiceVolumes;
+import belt.model.Task;
+import belt.model.placement.Requirements;
+import belt.model.preview.Preview;
+import belt.model.preview.Proposal;
+import belt.model.preview.Proposal.Fate;
+import belt.model.preview.Proposal.Step;
+import belt.store.Action;
+import belt.store.View;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/// Makes the steps of one proposal in a {@link ClusterCopy}. A step for a node or service that is gone has no effect.
+final class PreviewRun {
+    private final ClusterCopy copy;
+    private final View view;
+    private final Proposal proposal;
+    private final LeftData data;
+    private final ClaimPolicy claims;
+    private final Evictions evictions;
+
+    // since the tasks last moved
+    private final Set<NodeId> affected = new LinkedHashSet<>();
+    private final Set<NodeId> opened = new LinkedHashSet<>();
+    private final Map<NodeId, Fate> evacuated = new LinkedHashMap<>();
+
+    PreviewRun(ClusterCopy copy, Proposal proposal) {
+        this.copy = copy;
+        this.proposal = proposal;
+        view = copy.view();
+        Map<String, ServiceSpec> present =
+                view.services().stream()
+                        .map(Service::spec)
+                        .collect(Collectors.toMap(ServiceSpec::name, spec -> spec));
+        data = new LeftData(copy, present, proposal.movesVolumes());
+        claims = new ClaimPolicy(copy, present, data, proposal.reassignsClaims());
+        evictions = new Evictions(copy, data);
+    }
+
+    void apply(Step step) {
+        switch (step) {
+            case Step.PutService(var spec) -> putService(withNetworkIds(spec));
+            case Step.RemoveService(var id) -> {
+                copy.delete(List.copyOf(view.tasksOf(id)));
+                copy.apply(new Action.RemoveService(id));
+            }
+            case Step.ReleaseClaim(var volume) ->
+                    copy.apply(new Action.RemoveClaim(volume, Action.ANY_VERSION));
+            case Step.RestoreVolume(var volume) -> {
+                data.recreate(volume);
+                view.claim(volume).ifPresent(copy::forget);
+            }
+            case Step.SetNode(var id, var spec) ->
+                    view.node(id).ifPresent(node -> setNode(node, spec));
+            case Step.Join machine -> opened.add(copy.join(machine));
+            case Step.Evacuate(var id, var fate) ->
+                    view.node(id).ifPresent(_ -> evacuated.put(id, fate));
+            case Step.Settle _ -> settle();
+        }
+    }
+
+    Preview finish() {
+        settle();
+        return new Preview(
+                data.left(),
+                evictions.stranded(),
+                claims.reassignments(),
+                claims.conflicts(),
+                data.disks());
+    }
+
+    /// Networks that earlier steps of a deployment create are unknown here, and restrict nothing.
+    private ServiceSpec withNetworkIds(ServiceSpec spec) {
+        List<NetworkAttachmentConfig> known =
+                spec.task().networks().stream()
+                        .map(each ->
+                                view.networkByName(each.target())
+                                        .map(network ->
+                                                new NetworkAttachmentConfig(
+                                                        network.id(), List.of(), Map.of()))
+                                        .orElse(each))
+                        .toList();
+        return spec.changeTask(task -> task.withNetworks(known));
+    }
+
+    private void putService(ServiceSpec spec) {
+        Service before = view.serviceByName(spec.name()).orElse(null);
+        Service after =
+                before != null
+                        ? before.withSpec(spec)
+                        : new Service(
+                                new ServiceId("proposed " + spec.name()),
+                                Meta.NEW,
+                                spec,
+                                0,
+                                null,
+                                0,
+                                List.of(),
+                                null,
+                                0);
+        ServiceClaims.released(view, after).forEach(copy::apply);
+        copy.apply(new Action.PutService(after, Action.ANY_VERSION));
+        var volumes = new ServiceVolumes(spec);
+        view.claims().stream()
+                .filter(claim -> volumes.uses(claim.volume()))
+                .forEach(claim -> affected.add(claim.node()));
+        if (before != null && !before.spec().task().placement().equals(spec.task().placement())) {
+            view.tasksOf(before.id()).stream()
+                    .filter(task -> task.number() != 0 && VolumeLocations.isLive(task))
+                    .forEach(task -> affected.add(Objects.requireNonNull(task.nodeId())));
+        }
+    }
+
+    private void setNode(Node node, NodeSpec spec) {
+        boolean drains = spec.availability() == Availability.DRAIN;
+        Node changed = node.withSpec(spec).withRole(spec.role(), node.manager());
+        copy.put(changed, node.status().state());
+        if (drains) {
+            evacuated.putIfAbsent(node.id(), Fate.DRAINED);
+        } else if (changed.usable()) {
+            affected.add(node.id());
+            opened.add(node.id());
+        }
+    }
+
+    private void settle() {
+        affected.addAll(evacuated.keySet());
+        List<Node> nodes = affected.stream().flatMap(id -> view.node(id).stream()).toList();
+        List<Node> remaining = view.nodes().stream().filter(node -> !leaves(node)).toList();
+        List<Node> returning = remaining.stream().filter(Node::usable).toList();
+        data.noteClaims();
+        nodes.stream().filter(node -> evacuated.containsKey(node.id())).forEach(this::close);
+        // Global services and tasks that wait already are the first to use new room.
+        opened.forEach(this::startGlobalServices);
+        var _ = copy.scheduler().run();
+
+        var stage = new Stage(Map.copyOf(evacuated), remaining, returning, copy.usableNodes());
+        for (Node node : nodes) {
+            if (leaves(node)) {
+                data.abandon(node, remaining);
+                evictions.abandon(node, remaining);
+            }
+            if (!proposal.movesVolumes()) {
+                claims.settle(node, stage);
+            } else if (stage.evacuates(node)) {
+                data.claimsOn(node).forEach(copy::forget);
+            }
+        }
+        evictions.move(nodes, stage);
+
+        opened.clear();
+        for (Node node : nodes) {
+            if (evacuated.get(node.id()) == Fate.RETURNS) {
+                copy.put(
+                        node.withSpec(node.spec().withAvailability(Availability.ACTIVE)),
+                        NodeState.READY);
+                opened.add(node.id());
+            }
+        }
+        data.describeDisks();
+        affected.clear();
+        evacuated.clear();
+    }
+
+    private boolean leaves(Node node) {
+        return evacuated.getOrDefault(node.id(), Fate.DRAINED).leavesCluster();
+    }
+
+    private void close(Node node) {
+        Fate fate = evacuated.get(node.id());
+        if (fate == Fate.DELETED) {
+            data.delete(node);
+        }
+        if (fate != Fate.STOPPED) {
+            copy.put(
+                    node.withSpec(node.spec().withAvailability(Availability.DRAIN)),
+                    node.status().state());
+            return;
+        }
+        copy.put(node, NodeState.DOWN);
+        data.claimsOn(node).stream()
+                .filter(claim -> BindVolumes.isAbandoned(view, claim))
+                .forEach(claim -> data.recreate(claim.volume()));
+    }
+
+    private void startGlobalServices(NodeId id) {
+        Node node = copy.node(id);
+        Set<ServiceId> there =
+                view.tasksOn(id).stream()
+                        .filter(VolumeLocations::isLive)
+                        .map(Task::serviceId)
+                        .collect(Collectors.toSet());
+        for (Service service : view.services()) {
+            ServiceSpec spec = service.spec();
+            if (node.usable()
+                    && spec.global()
+                    && !spec.stopped()
+                    && !there.contains(service.id())
+                    && !ClusterCopy.isPlain(spec)
+                    && Requirements.of(spec).permits(copy.candidate(node))) {
+                var _ = copy.addTask(service, 0, id);
+            }
+        }
+    }
+}

@@ -1,0 +1,230 @@
+package belt.control.preview;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+
+import belt.control.Specs;
+import belt.control.SteppedCluster;
+import belt.core.ClaimLabel;
+import belt.model.Availability;
+import belt.model.LocalVolume;
+import belt.model.NodeId;
+import belt.model.NodeVolumes;
+import belt.model.Resources;
+import belt.model.Role;
+import belt.model.ServiceId;
+import belt.model.ServiceSpec;
+import belt.model.placement.HostFacts;
+import belt.model.preview.Preview;
+import belt.model.preview.Preview.Cause;
+import belt.model.preview.Proposal;
+import belt.model.preview.Proposal.Fate;
+import belt.model.preview.Proposal.Step;
+import belt.store.Action;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Random;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+class PreviewsTest {
+    private static final Duration RESTART = Duration.ofSeconds(30);
+    private static final long MIB = 1 << 20;
+
+    private final SteppedCluster cluster = new SteppedCluster();
+    private final List<NodeId> nodes = new ArrayList<>();
+
+    private void start(long... memoryMiB) {
+        for (long each : memoryMiB) {
+            nodes.add(
+                    cluster.join(
+                                    Specs.node(
+                                            "node" + (nodes.size() + 1),
+                                            Map.of(),
+                                            Specs.resources(4, each)))
+                            .id());
+        }
+        cluster.lead();
+        cluster.settle();
+    }
+
+    private ServiceId create(ServiceSpec spec) {
+        ServiceId id = cluster.create(spec);
+        cluster.pass(RESTART);
+        return id;
+    }
+
+    private static ServiceSpec reserving(String name, long replicas, long memoryMiB) {
+        return Specs.replicated(name, replicas)
+                .changeTask(task ->
+                        task.withReservations(Resources.NONE.withMemoryBytes(memoryMiB * MIB)));
+    }
+
+    private static ServiceSpec database() {
+        return Specs.mounting("db", Map.of(ClaimLabel.NAME, "rows"), List.of("rows"));
+    }
+
+    private NodeId nodeOf(ServiceId service) {
+        return Objects.requireNonNull(cluster.running(service).getFirst().nodeId());
+    }
+
+    private Preview preview(Step... steps) throws InterruptedException {
+        return preview(new Proposal(List.of(steps), false, false));
+    }
+
+    private Preview preview(Proposal proposal) throws InterruptedException {
+        List<Object> before = state();
+        Preview preview = new Previews(cluster.store, cluster.clock).of(proposal);
+        assertThat(state()).isEqualTo(before);
+        return preview;
+    }
+
+    private List<Object> state() {
+        return cluster.store.read(view ->
+                List.of(
+                        view.version(),
+                        List.copyOf(view.tasks()),
+                        List.copyOf(view.nodes()),
+                        List.copyOf(view.claims())));
+    }
+
+    private long pending() {
+        return cluster.store.read(
+                view -> view.tasks().stream().filter(task -> task.number() == 0).count());
+    }
+
+    static IntStream seeds() {
+        return IntStream.rangeClosed(1, Integer.getInteger("belt.seeds", 30));
+    }
+
+    /// The services reserve the same, because the order in which they get the remaining room is not defined.
+    @ParameterizedTest(name = "seed {0}")
+    @MethodSource("seeds")
+    void aDrainStrandsAsManyCompetingTasksAsItsPreview(int seed) throws InterruptedException {
+        var random = new Random(seed);
+        start(random.longs(random.nextInt(2, 6), 500, 3000).toArray());
+        create(
+                Specs.global("agent")
+                        .changeTask(task ->
+                                task.withReservations(Resources.NONE.withMemoryBytes(100 * MIB))));
+        for (int i = random.nextInt(2, 5); i > 0; i--) {
+            create(reserving("app" + i, random.nextInt(1, 5), 400));
+        }
+        create(Specs.replicated("plain", 7));
+        long before = pending();
+
+        Preview preview = preview(new Step.Evacuate(nodes.getFirst(), Fate.DRAINED));
+        cluster.availability(nodes.getFirst(), Availability.DRAIN);
+        cluster.pass(RESTART);
+
+        assertThat(preview.stranded().stream().mapToLong(each -> each.tasks().size()).sum())
+                .isEqualTo(pending() - before);
+    }
+
+    @Test
+    void aMachineThatJoinsTakesWhatFitsBesideItsGlobalServices() throws InterruptedException {
+        start(2000);
+        create(
+                Specs.global("agent")
+                        .changeTask(task ->
+                                task.withReservations(Resources.NONE.withMemoryBytes(300 * MIB))));
+        create(reserving("app", 3, 400));
+        var machine =
+                new Step.Join(
+                        "next",
+                        Role.WORKER,
+                        Map.of(),
+                        HostFacts.expected(true, "", 0, 1200 * MIB, List.of()));
+
+        Preview preview = preview(machine, new Step.Evacuate(nodes.getFirst(), Fate.REMOVED));
+
+        assertThat(preview.stranded())
+                .extracting(Preview.Stranded::tasks, Preview.Stranded::reason)
+                .containsExactly(tuple(List.of("app.3"), "300 MiB of memory short"));
+    }
+
+    /// Only the scheduler knows that a claim cannot be made while its volume has several copies.
+    @Test
+    void aRuleOfTheSchedulerAloneStrandsATask() throws InterruptedException {
+        start(1000, 1000, 1000);
+        NodeId from = nodeOf(create(Specs.replicated("db", 1)));
+        for (NodeId other : nodes.stream().filter(each -> !each.equals(from)).toList()) {
+            var report =
+                    new NodeVolumes(
+                            List.of(new LocalVolume("rows", false, null, false)), List.of());
+            cluster.propose(
+                    new Action.PutResource(
+                            NodeVolumes.KIND.encode(other.value(), report), Action.ANY_VERSION));
+        }
+
+        Preview preview =
+                preview(new Step.PutService(database()), new Step.Evacuate(from, Fate.DRAINED));
+
+        assertThat(preview.stranded())
+                .singleElement()
+                .satisfies(each ->
+                        assertThat(each.reason())
+                                .contains("volume rows has data on several nodes"));
+    }
+
+    @Test
+    void aClaimHoldsItsTaskUnlessTheVolumeMoves() throws InterruptedException {
+        start(1000, 1000);
+        NodeId holder = nodeOf(create(database()));
+        List<Step> drain = List.of(new Step.Evacuate(holder, Fate.DRAINED));
+
+        Preview held = preview(new Proposal(drain, false, false));
+        assertThat(held.stranded())
+                .extracting(Preview.Stranded::cause)
+                .containsExactly(Cause.CLAIM);
+        assertThat(held.data()).isEmpty();
+        assertThat(preview(new Step.Evacuate(holder, Fate.RETURNS)).stranded())
+                .extracting(Preview.Stranded::cause)
+                .containsExactly(Cause.RETURN);
+        assertThat(preview(new Proposal(drain, true, false))).isEqualTo(Preview.NONE);
+    }
+
+    @Test
+    void nodesThatTakeTurnsNeedRoomForOneAtATime() throws InterruptedException {
+        start(1000, 1000, 1000);
+        create(reserving("app", 4, 500));
+        var inTurn = new ArrayList<Step>();
+        nodes.forEach(node ->
+                inTurn.addAll(List.of(new Step.Evacuate(node, Fate.RETURNS), new Step.Settle())));
+
+        assertThat(preview(new Proposal(inTurn, false, false))).isEqualTo(Preview.NONE);
+        assertThat(
+                        preview(
+                                        new Step.Evacuate(nodes.get(0), Fate.RETURNS),
+                                        new Step.Evacuate(nodes.get(1), Fate.RETURNS))
+                                .stranded())
+                .isNotEmpty();
+    }
+
+    @Test
+    void nodesCountRightAfterAnElection() throws InterruptedException {
+        start(1000, 1000);
+        NodeId from = nodeOf(create(reserving("app", 1, 500)));
+        cluster.stopLeading();
+
+        assertThat(preview(new Step.Evacuate(from, Fate.DRAINED))).isEqualTo(Preview.NONE);
+    }
+
+    @Test
+    void stepsForWhatIsGoneHaveNoEffect() throws InterruptedException {
+        start(1000);
+
+        assertThat(
+                        preview(
+                                new Step.Evacuate(new NodeId("gone"), Fate.DELETED),
+                                new Step.RemoveService(new ServiceId("gone")),
+                                new Step.ReleaseClaim("gone"),
+                                new Step.RestoreVolume("gone")))
+                .isEqualTo(Preview.NONE);
+    }
+}

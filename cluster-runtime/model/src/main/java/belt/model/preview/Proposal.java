@@ -1,0 +1,65 @@
+package belt.model.preview;
+
+import belt.model.NodeId;
+import belt.model.NodeSpec;
+import belt.model.Role;
+import belt.model.ServiceId;
+import belt.model.ServiceSpec;
+import belt.model.placement.HostFacts;
+import java.util.List;
+import java.util.Map;
+
+/// Changes of services, claims and nodes, in the order in which a command would make them. Components and kinds of steps are only added
+/// at the end.
+///
+/// @param movesVolumes whether the claimed volumes of evacuated nodes go along with their tasks
+/// @param reassignsClaims whether default claims go to another node, without their data, although their tasks could wait. The removal of
+///     a node always has this effect
+public record Proposal(List<Step> steps, boolean movesVolumes, boolean reassignsClaims) {
+    public Proposal {
+        steps = List.copyOf(steps);
+    }
+
+    public sealed interface Step {
+        /// Creates the service of this name, or replaces its spec.
+        record PutService(ServiceSpec spec) implements Step {}
+
+        record RemoveService(ServiceId id) implements Step {}
+
+        record ReleaseClaim(String volume) implements Step {}
+
+        /// A claimed volume is restored from a backup on another node.
+        record RestoreVolume(String volume) implements Step {}
+
+        record SetNode(NodeId id, NodeSpec spec) implements Step {}
+
+        record Join(String name, Role role, Map<String, String> labels, HostFacts host)
+                implements Step {
+            public Join {
+                labels = Map.copyOf(labels);
+            }
+        }
+
+        /// A node loses all its tasks.
+        record Evacuate(NodeId id, Fate fate) implements Step {}
+
+        /// The tasks move for the steps so far, before the next ones are made.
+        record Settle() implements Step {}
+    }
+
+    /// What becomes of an evacuated node.
+    public enum Fate {
+        DRAINED,
+        /// It is active again after the next {@link Step.Settle}.
+        RETURNS,
+        /// Unlike a drain, this lets other nodes recreate unchanged bind-mounted files.
+        STOPPED,
+        REMOVED,
+        /// It is removed, and its disk is gone.
+        DELETED;
+
+        public boolean leavesCluster() {
+            return this == REMOVED || this == DELETED;
+        }
+    }
+}
