@@ -1,6 +1,5 @@
 package belt.daemon.api;
 
-import belt.control.allocator.PortAllocator;
 import belt.control.image.ImagePlatforms;
 import belt.control.ops.ClaimOps;
 import belt.control.ops.ClusterOps;
@@ -86,8 +85,7 @@ public final class DaemonControl implements ClusterControl {
     public DaemonControl(ManagerRole role) {
         this.role = role;
         this.membership = new RaftAdapter(role.raft(), role.self());
-        this.services =
-                new ServiceOps(role.store(), role.raft(), PortAllocator::choose, role.clock());
+        this.services = role.services();
         this.platforms =
                 new ImagePlatforms(image ->
                         role.leader().flatMap(leader -> leader.images().findArchitecture(image)));

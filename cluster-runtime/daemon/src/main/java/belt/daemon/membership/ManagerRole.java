@@ -2,11 +2,13 @@ package belt.daemon.membership;
 
 import belt.agent.image.ImageExchange;
 import belt.api.SessionMessage.ManagerAddress;
+import belt.control.allocator.PortAllocator;
 import belt.control.ca.CaLoader;
 import belt.control.dispatcher.DispatcherSettings;
 import belt.control.dispatcher.ManagerDirectory;
 import belt.control.join.CaServer;
 import belt.control.migration.StateMigration;
+import belt.control.ops.ServiceOps;
 import belt.control.preview.Previews;
 import belt.core.BeltException;
 import belt.core.Loop;
@@ -89,6 +91,7 @@ public final class ManagerRole implements AutoCloseable {
     private final DispatcherSettings dispatching;
     private final InstantSource clock;
     private final Previews previews;
+    private final ServiceOps services;
     private final Instant startedAt;
     private volatile boolean handsOver = true;
 
@@ -125,6 +128,7 @@ public final class ManagerRole implements AutoCloseable {
                         store,
                         ready,
                         clock);
+        this.services = new ServiceOps(store, raft, PortAllocator::choose, clock);
         this.directory = new ManagerDirectory(store, raft::leader);
         RaftNode group = raft;
         Supplier<Secret> logKeyText = () -> logKey == null ? Secret.of("") : logKey.key().text();
@@ -253,6 +257,11 @@ public final class ManagerRole implements AutoCloseable {
     /// How long a request waits for a leader: longer among slow managers, and at one that is elected and starts its loops.
     public Duration leaderWait(Duration usual) {
         return raft.isLeader() ? TAKING_OVER : raft.stretch(usual);
+    }
+
+    /// Shared by all requests, because it orders those with routes.
+    public ServiceOps services() {
+        return services;
     }
 
     public Previews previews() {
