@@ -57,7 +57,7 @@ count_knocks() {
 table inet knocks {
     chain in {
         type filter hook input priority 0;
-        tcp sport 7947 counter
+        iifname != lo tcp sport { 2376, 7947 } counter
     }
 }
 EOF

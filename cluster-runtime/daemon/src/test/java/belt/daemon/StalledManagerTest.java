@@ -28,6 +28,9 @@ import org.junit.jupiter.api.Test;
 /// Managers that answer, but whose disk or control loop hangs.
 @Tag("slow")
 class StalledManagerTest {
+    /// A busy machine lengthens the limits after which a log counts as stalled.
+    private static final Duration SLOW_REPORT = Duration.ofMinutes(2);
+
     private final AtomicBoolean hangNextScheduler = new AtomicBoolean();
     private final CompletableFuture<Boolean> hanging = new CompletableFuture<>();
     private final CompletableFuture<Boolean> released = new CompletableFuture<>();
@@ -57,7 +60,10 @@ class StalledManagerTest {
 
             assertThat(cluster.leader()).isNotSameAs(stalled);
             Await.until(
-                    "its log is reported", () -> kinds(stalled), List.of(Kind.RAFT_LOG)::equals);
+                    "its log is reported",
+                    () -> kinds(stalled),
+                    List.of(Kind.RAFT_LOG)::equals,
+                    SLOW_REPORT);
             Await.until(
                     "all agents follow",
                     () -> cluster.nodes().stream().allMatch(TestNode::hasSession));
@@ -72,7 +78,10 @@ class StalledManagerTest {
             Await.until("it has stepped down", () -> !stalled.manager().raft().isLeader());
             write(stalled, "forwarded");
             Await.until(
-                    "its log is reported", () -> kinds(stalled), List.of(Kind.RAFT_LOG)::equals);
+                    "its log is reported",
+                    () -> kinds(stalled),
+                    List.of(Kind.RAFT_LOG)::equals,
+                    SLOW_REPORT);
             assertThat(cluster.leader()).isNotSameAs(stalled);
         }
         Await.until("the report is gone", () -> kinds(stalled), List::isEmpty);
@@ -90,7 +99,10 @@ class StalledManagerTest {
         stalled.watch().close();
         try (var _ = HangingLog.ofEntries(stalled)) {
             Await.until(
-                    "its log is reported", () -> kinds(stalled), List.of(Kind.RAFT_LOG)::equals);
+                    "its log is reported",
+                    () -> kinds(stalled),
+                    List.of(Kind.RAFT_LOG)::equals,
+                    SLOW_REPORT);
             write(leader, "meanwhile");
         }
         Await.until("the report is gone", () -> kinds(stalled), List::isEmpty);

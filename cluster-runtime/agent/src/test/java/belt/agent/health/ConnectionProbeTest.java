@@ -110,9 +110,44 @@ class ConnectionProbeTest {
 
         drop("w1");
         probe.run();
+        failures.clear();
+        probe.run();
 
+        drop("w1", "w2");
+        assertThatThrownBy(probe::run).hasMessageContaining(":2376: Connect timed out");
+
+        peers.add("w3");
+        probe.run();
+    }
+
+    @Test
+    void aReportOutlastsThePingsThatItEnds() throws IOException {
+        peers.add("w2");
+        ConnectionProbe probe = probe("m1");
+        probe.run();
+
+        drop("m1", "w2");
+        for (int i = 0; i < 5; i++) {
+            assertThatThrownBy(probe::run).isInstanceOf(IOException.class);
+            if (i == 2) {
+                peers.clear();
+            }
+        }
+
+        failures.clear();
+        probe.run();
+    }
+
+    @Test
+    void aPeerThatStopsRespondingAloneIsNoWitnessAnyMore() throws IOException {
+        peers.add("w2");
+        ConnectionProbe probe = probe("m1");
+        probe.run();
         drop("w2");
-        assertThatThrownBy(probe::run).hasMessageContaining(":7947: Connect timed out");
+        probe.run();
+
+        drop("m1");
+        assertThatCode(probe::run).doesNotThrowAnyException();
     }
 
     @Test

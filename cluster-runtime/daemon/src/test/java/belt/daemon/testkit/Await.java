@@ -32,7 +32,7 @@ public final class Await {
         until(what, condition::getAsBoolean, holds -> holds);
     }
 
-    static <T> T until(
+    public static <T> T until(
             String what, Supplier<T> look, Predicate<? super T> wanted, Duration standstill) {
         Deadline limit = Deadline.in(LIMIT);
         Deadline patience = Deadline.in(standstill);

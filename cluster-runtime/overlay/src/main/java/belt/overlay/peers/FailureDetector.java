@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// Decides whom to ping, and who is silent. It counts rounds and not time, so a node that was stopped or starved
@@ -212,6 +213,13 @@ final class FailureDetector {
             watched.sent.removeLast();
         }
         return ping;
+    }
+
+    Set<Peer> answering() {
+        return peers.values().stream()
+                .filter(each -> each.answered != null && !silent.contains(each.peer))
+                .map(each -> each.peer)
+                .collect(Collectors.toSet());
     }
 
     Set<Peer> silent() {

@@ -49,8 +49,8 @@ public final class PeerWatch implements AutoCloseable {
     private final Map<String, PingSocket> sockets = new HashMap<>();
     private final Map<String, AddressSet> unanswered = new HashMap<>();
     private Set<String> networks = Set.of();
-    private volatile Set<Peer> watched = Set.of();
-    private volatile Set<Peer> reported = Set.of();
+    private Set<Peer> reported = Set.of();
+    private volatile Set<String> answering = Set.of();
 
     /// @param peers is asked after {@link #changed}, at most once a second
     /// @param listener gets all silent peers whenever they change
@@ -75,9 +75,9 @@ public final class PeerWatch implements AutoCloseable {
         replaced.add(network);
     }
 
-    /// The addresses of the nodes whose tasks have not gone silent.
+    /// The addresses of the nodes whose tasks answered a few seconds ago.
     public Set<String> answering() {
-        return onlyIn(watched, reported);
+        return answering;
     }
 
     private void run() {
@@ -117,13 +117,16 @@ public final class PeerWatch implements AutoCloseable {
             }
         }
         report(detector.silent());
+        if (number % (4 * FailureDetector.PERIOD_ROUNDS) == 0) {
+            answering = onlyIn(detector.answering(), Set.of());
+        }
     }
 
     private void follow() throws InterruptedException {
         if (changed.getAndSet(false)) {
             Map<Peer, PingTargets> now = peers.get();
             detector.watch(now);
-            watched = Set.copyOf(now.keySet());
+
             networks = now.keySet().stream().map(Peer::network).collect(Collectors.toSet());
         }
         for (String network : List.copyOf(replaced)) {
