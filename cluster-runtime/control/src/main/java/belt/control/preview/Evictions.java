@@ -75,10 +75,12 @@ final class Evictions {
     }
 
     /// @param nodes those whose tasks may have to leave
-    void move(List<Node> nodes, Stage stage) {
+    /// @param displaced the numbers of the tasks that the scheduler has already told to stop
+    void move(List<Node> nodes, List<Long> displaced, Stage stage) {
         var requirements = new HashMap<ServiceId, Requirements>();
         view.services().forEach(each -> requirements.put(each.id(), Requirements.of(each.spec())));
         var leaving = new ArrayList<Task>();
+        displaced.forEach(number -> view.taskByNumber(number).ifPresent(leaving::add));
         for (Node node : nodes) {
             Candidate candidate = copy.candidate(copy.node(node.id()));
             strandProxy(node, stage);

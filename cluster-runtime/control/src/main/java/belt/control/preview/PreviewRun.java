@@ -137,7 +137,7 @@ final class PreviewRun {
         copy.put(changed, node.status().state());
         if (drains) {
             evacuated.putIfAbsent(node.id(), Fate.DRAINED);
-        } else if (changed.usable()) {
+        } else if (accepts(changed)) {
             affected.add(node.id());
             opened.add(node.id());
         }
@@ -147,12 +147,12 @@ final class PreviewRun {
         affected.addAll(evacuated.keySet());
         List<Node> nodes = affected.stream().flatMap(id -> view.node(id).stream()).toList();
         List<Node> remaining = view.nodes().stream().filter(node -> !leaves(node)).toList();
-        List<Node> returning = remaining.stream().filter(Node::usable).toList();
+        List<Node> returning = remaining.stream().filter(PreviewRun::accepts).toList();
         data.noteClaims();
         nodes.stream().filter(node -> evacuated.containsKey(node.id())).forEach(this::close);
         // Global services and tasks that wait already are the first to use new room.
         opened.forEach(this::startGlobalServices);
-        var _ = copy.scheduler().run();
+        List<Long> displaced = copy.scheduler().run();
 
         var stage = new Stage(Map.copyOf(evacuated), remaining, returning, copy.usableNodes());
         for (Node node : nodes) {
@@ -166,7 +166,7 @@ final class PreviewRun {
                 data.claimsOn(node).forEach(copy::forget);
             }
         }
-        evictions.move(nodes, stage);
+        evictions.move(nodes, displaced, stage);
 
         opened.clear();
         for (Node node : nodes) {
@@ -180,6 +180,11 @@ final class PreviewRun {
         data.describeDisks();
         affected.clear();
         evacuated.clear();
+    }
+
+    /// Also if it is rebooting.
+    private static boolean accepts(Node node) {
+        return node.takesTasks() && node.status().state() == NodeState.READY;
     }
 
     private boolean leaves(Node node) {

@@ -8,6 +8,7 @@ import belt.model.Service;
 import belt.model.ServiceSpec;
 import belt.model.placement.Candidate;
 import belt.model.placement.HostGroup;
+import belt.model.placement.HostGroups;
 import belt.store.Action;
 import belt.store.Change;
 import belt.store.Entry;
@@ -131,6 +132,9 @@ public final class TrialScheduler implements AutoCloseable {
 
     /// The node of the {@link HostGroup} that a slot's task has to join.
     public Optional<NodeId> findHome(Service service, long slot) {
+        if (!HostGroups.appliesTo(service.spec())) {
+            return Optional.empty();
+        }
         SchedulerState state = scheduler.requireState();
         var places = new GroupPlaces(state.table(), state.nodeUsage());
         return store.read(view ->

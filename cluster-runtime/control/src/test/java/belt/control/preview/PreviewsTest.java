@@ -6,8 +6,11 @@ import static org.assertj.core.api.Assertions.tuple;
 import belt.control.Specs;
 import belt.control.SteppedCluster;
 import belt.core.ClaimLabel;
+import belt.core.StackLabel;
 import belt.model.Availability;
+import belt.model.Dialect;
 import belt.model.LocalVolume;
+import belt.model.Mount;
 import belt.model.NodeId;
 import belt.model.NodeVolumes;
 import belt.model.Resources;
@@ -15,6 +18,7 @@ import belt.model.Role;
 import belt.model.ServiceId;
 import belt.model.ServiceSpec;
 import belt.model.placement.HostFacts;
+import belt.model.placement.LocalMount;
 import belt.model.preview.Preview;
 import belt.model.preview.Preview.Cause;
 import belt.model.preview.Proposal;
@@ -27,6 +31,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -204,6 +209,33 @@ class PreviewsTest {
                                         new Step.Evacuate(nodes.get(1), Fate.RETURNS))
                                 .stranded())
                 .isNotEmpty();
+    }
+
+    @Test
+    void aTaskThatFollowsAWaitingMemberOfItsGroupLeavesItsData() throws InterruptedException {
+        start(500, 2000);
+        UnaryOperator<ServiceSpec> sharing =
+                spec ->
+                        spec.withLabel(StackLabel.NAME, "shop")
+                                .withDialect(Dialect.COMPOSE)
+                                .changeContainer(container ->
+                                        container.mounts(
+                                                List.of(
+                                                        Mount.of(
+                                                                "bind",
+                                                                "/srv/files",
+                                                                "/files",
+                                                                false))));
+        cluster.availability(nodes.getLast(), Availability.PAUSE);
+        create(sharing.apply(Specs.replicated("small", 1)));
+        create(sharing.apply(reserving("large", 1, 1000)));
+        cluster.availability(nodes.getLast(), Availability.ACTIVE);
+        cluster.pass(RESTART);
+        assertThat(pending()).isOne();
+
+        assertThat(preview(new Step.Evacuate(nodes.getFirst(), Fate.DRAINED)).data())
+                .containsExactly(
+                        new Preview.Data(new LocalMount("bind", "/srv/files"), "small", "node1"));
     }
 
     @Test

@@ -171,8 +171,18 @@ public final class Forecast {
 
     /// For changes of nodes that an upgrade or a repair needs: managers that have yet to be upgraded leave the result in doubt.
     public Relocation resultOrDoubt() {
+        boolean removes =
+                steps.stream()
+                        .anyMatch(step ->
+                                step instanceof Step.Evacuate(_, var fate) && fate.leavesCluster());
         return findResult()
-                .orElseGet(() -> Relocation.unknown(nodes, "the managers have yet to be upgraded"));
+                .orElseGet(() ->
+                        Relocation.unknown(
+                                nodes,
+                                "the managers have yet to be upgraded"
+                                        + (removes
+                                                ? "; reassign the claims of removed nodes with belt volume move --no-copy VOLUME NODE"
+                                                : "")));
     }
 
     private Optional<Relocation> findResult() {

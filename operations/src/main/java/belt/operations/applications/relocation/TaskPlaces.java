@@ -78,7 +78,7 @@ final class TaskPlaces {
                 node, key -> key.nodeId().equals(node) && key.state().after(TaskState.PENDING));
     }
 
-    /// By service id, the tasks that that copy has moved to a node.
+    /// By service id, the tasks that were moved to a node.
     Map<String, Long> countArrived(String node) {
         return count(node, key -> !key.nodeId().equals(node));
     }

@@ -140,7 +140,7 @@ public final class Evacuation {
         Relocation now =
                 Forecast.of(apis.manager().client())
                         .inTurn(List.of(nodes), Evacuation::availabilityAfter)
-                        .result()
+                        .resultOrDoubt()
                         .beyond(agreed);
         Optional<BeltException> refusal = now.findRefusal();
         if (refusal.isPresent()) {

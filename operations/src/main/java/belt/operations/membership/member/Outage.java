@@ -62,7 +62,7 @@ public final class Outage {
             return Relocation.NONE;
         }
         try {
-            return change.apply(Forecast.of(apis.manager().client())).result();
+            return change.apply(Forecast.of(apis.manager().client())).resultOrDoubt();
         } catch (BeltException e) {
             return Relocation.unknown(machines, String.valueOf(e.getMessage()));
         }

@@ -311,7 +311,7 @@ public record NodeUpgradePlan(
                 groups.add(wave.stream().map(Step::node).toList());
             }
         }
-        return Forecast.of(client).inTurn(groups, Evacuation::availabilityAfter).result();
+        return Forecast.of(client).inTurn(groups, Evacuation::availabilityAfter).resultOrDoubt();
     }
 
     /// The plan, a line a node.

@@ -126,7 +126,9 @@ final class Rm implements Command {
                                     .ofDeletion());
             guard.show();
             new DeletedData(call).showMachines(clusterContext, managers, machines);
-            if (!guard.relocation().data().isEmpty()) {
+            // Docker Machine removes the machines of a broken cluster without a question.
+            boolean unknown = !guard.relocation().doubt().isEmpty() && managers.nodes().isPresent();
+            if (unknown || !guard.relocation().data().isEmpty()) {
                 guard.ask();
             }
             return Optional.of(guard).filter(_ -> managers.lossWithout(names).isEmpty());
