@@ -162,11 +162,12 @@ class ServiceRollbackTest {
     void everyWayBackAsksBeforeItSwitchesToOtherData(String command) throws Exception {
         ServiceSpec first = deploy(1, "volumes: ['a:/data']");
         // The delay keeps the update running, so that it can be canceled.
-        belt(
-                0,
+        String update =
                 "service update -y -d --update-delay 1h --mount-rm /data"
                         + " --mount-add type=volume,source=shop_b,target=/data"
-                        + " --label-add belt.claims=shop_b shop_web");
+                        + " --label-add belt.claims=shop_b shop_web";
+        belt(10, update);
+        belt(0, update + " --accept-risk data-loss");
         ServiceSpec switched = web().spec();
         VolumeClient volumes = world.served().nodes().api().volumes();
         assertThat(

@@ -5,43 +5,16 @@ import belt.client.HistoryEntry;
 import belt.client.ServiceSummary;
 import belt.model.Edit;
 import belt.model.ServiceSpec;
-import belt.model.exposure.Entrances;
 import belt.model.route.Route;
-import belt.operations.applications.ApplicationsWiring;
-import belt.operations.applications.deploy.PortsInUse;
-import belt.operations.applications.stack.MetadataAccess;
 import belt.operations.applications.stack.RouteExposure;
 import belt.operations.applications.stack.ServiceStep;
 import belt.operations.applications.stack.StackPlan;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// Asks before a command for single services, `belt undo` or a removal makes a service reachable by more clients.
+/// Asks before a removal, or `belt undo` after one, lets a less protected route serve the addresses of a protected one.
 public final class ExposureGuard {
     private ExposureGuard() {}
-
-    /// @param current empty if the service is created
-    public static void confirmChange(Call call, List<ServiceSpec> current, ServiceSpec wanted)
-            throws InterruptedException {
-        RouteExposure.confirmEntrances(
-                MetadataAccess.opened(call.apis(), List.of(wanted), List.of()), call.risks());
-        if (wanted.hasRoutes() || current.stream().anyMatch(Entrances::concerns)) {
-            List<ServiceSpec> cluster =
-                    call.apis().manager().client().services().list().stream()
-                            .map(ServiceSummary::spec)
-                            .toList();
-            RouteExposure.confirmEntrances(
-                    Entrances.of(cluster, List.of(wanted), List.of()).opened(), call.risks());
-        }
-    }
-
-    /// Refuses ports that are in use, and asks about those that a cloud's firewall has open for another service.
-    public static void confirmPorts(Call call, ClusterClient client, ServiceSpec wanted)
-            throws InterruptedException {
-        PortsInUse.check(client, List.of(wanted), List.of());
-        new ApplicationsWiring(call.invocation())
-                .confirmInheritedPorts(List.of(wanted), call.risks());
-    }
 
     /// @param plans in the order of execution
     /// @param services at least the services that they remove

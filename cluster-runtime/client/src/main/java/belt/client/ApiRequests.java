@@ -9,6 +9,7 @@ import belt.core.BeltException;
 import belt.core.Secret;
 import belt.core.json.JsonObject;
 import belt.model.Deployment;
+import belt.model.preview.Finding;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URLEncoder;
@@ -18,6 +19,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -55,6 +57,13 @@ final class ApiRequests {
 
     ApiRequests within(Deployment deployment) {
         return new ApiRequests(wire, policy, Map.of(Deployment.HEADER, deployment.text()));
+    }
+
+    ApiRequests accepting(Set<String> risks) {
+        return new ApiRequests(
+                wire,
+                policy,
+                Map.of(Finding.HEADER, risks.isEmpty() ? "none" : String.join(",", risks)));
     }
 
     boolean hasJustResponded() {

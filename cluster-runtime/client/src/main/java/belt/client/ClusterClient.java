@@ -7,6 +7,7 @@ import belt.core.BeltException;
 import belt.model.Deployment;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Set;
 import java.util.function.Supplier;
 
 /// The API of one node, for the operator: Docker's, and `/belt/v1`. Reads and changes of the cluster work on any
@@ -70,6 +71,11 @@ public final class ClusterClient implements AutoCloseable {
     /// This client with its connections. The history records its changes as parts of a deployment.
     public ClusterClient within(Deployment deployment) {
         return new ClusterClient(api.within(deployment));
+    }
+
+    /// The same connections. The leader refuses a change of a service that has other risks than these.
+    public ClusterClient accepting(Set<String> risks) {
+        return new ClusterClient(api.accepting(risks));
     }
 
     /// Whether the node has served a request within the last second, and has not been unavailable since.

@@ -80,21 +80,6 @@ public final class Preflight {
         }
     }
 
-    /// Checks that no other service publishes one of the service's ports.
-    public static void checkPorts(ServiceSpec spec, List<ServiceSummary> services) {
-        for (ServiceSummary other : services) {
-            for (PublishedPort taken : other.ports()) {
-                if (!other.name().equals(spec.name())
-                        && spec.ports().stream().anyMatch(taken.config()::conflictsWith)) {
-                    throw failure(
-                            ApiError.badRequest(
-                                    "port '%d' is already in use by service '%s'"
-                                            .formatted(taken.config().published(), other.name())));
-                }
-            }
-        }
-    }
-
     public static void check(NetworkSpec spec) {
         check(SpecCodec.NETWORK, spec, NetworkCheck::check);
     }

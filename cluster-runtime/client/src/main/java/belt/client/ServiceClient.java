@@ -329,6 +329,8 @@ public final class ServiceClient {
     }
 
     /// What a change would do to tasks and their data; empty if the leader is too old to tell.
+    ///
+    /// @throws BeltException the refusal that a request for one of its services would get
     public Optional<Preview> preview(Proposal proposal) {
         String payload =
                 Base64.getEncoder().encodeToString(RecordCodec.of(Proposal.class).encode(proposal));
@@ -338,7 +340,10 @@ public final class ServiceClient {
             return Optional.of(
                     RecordCodec.of(Preview.class)
                             .decode(Base64.getDecoder().decode(reply.text("Payload"))));
-        } catch (BeltException.NotFound _) {
+        } catch (BeltException.NotFound e) {
+            if (e.code() != ClientProblem.NOT_UNDERSTOOD) {
+                throw e;
+            }
             return Optional.empty();
         } catch (MalformedException | IllegalArgumentException e) {
             throw api.notUnderstood(new IOException(e.getMessage(), e));

@@ -208,4 +208,10 @@ public record ServiceVolumes(ServiceSpec spec) {
     private static boolean contains(List<String> names, String volume) {
         return names.stream().anyMatch(name -> matches(name, volume));
     }
+
+    /// Whether its tasks have data on their nodes.
+    public boolean keepsData() {
+        return spec().container().mounts().stream().anyMatch(Mount::holdsLocalData)
+                || !listed().isEmpty();
+    }
 }

@@ -150,7 +150,7 @@ public final class Store {
         content.writeTo(out);
     }
 
-    /// A store of its own with the nodes, networks, services, claims and resources of this one, including their soft state. Writers wait
+    /// A store of its own with the nodes, networks, services, files, claims and resources of this one, including their soft state. Writers wait
     /// only until the objects are listed.
     ///
     /// @param tasks selects the tasks to copy

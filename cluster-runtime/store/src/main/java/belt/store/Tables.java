@@ -293,6 +293,7 @@ final class Tables implements View {
         List<Service> itsServices = List.copyOf(services.values());
         var itsSpecs = new HashMap<>(specs);
         itsSpecs.putAll(softSpecs);
+        List<StoredFile> itsFiles = List.copyOf(files.values());
         List<VolumeClaim> itsClaims = List.copyOf(claims.values());
         List<StoredResource> itsResources = resources.all();
         return copy -> {
@@ -305,6 +306,7 @@ final class Tables implements View {
             itsServices.forEach(copy::put);
             copy.specs.putAll(itsSpecs);
             someTasks.forEach(copy::put);
+            itsFiles.forEach(copy::put);
             itsClaims.forEach(copy::put);
             itsResources.forEach(copy.resources::load);
         };

@@ -8,7 +8,7 @@ import belt.core.Outcome;
 import belt.core.ShellWords;
 import belt.model.Availability;
 import belt.model.Dialect;
-import belt.operations.applications.relocation.Forecast;
+import belt.model.ServiceVolumes;
 import belt.operations.applications.stack.ServiceStep;
 import belt.operations.applications.stack.StackPlan;
 import belt.operations.up.clusterfile.ClusterFile;
@@ -117,7 +117,7 @@ public final class SkippedWorkers {
                 .flatMap(stack -> stack.steps().stream())
                 .anyMatch(step ->
                         step instanceof ServiceStep.CreateService(var spec, _)
-                                && (Forecast.keepsData(spec)
+                                && (new ServiceVolumes(spec).keepsData()
                                         || spec.dialect().has(Dialect.Rule.CONTAINER_LIFECYCLE)));
     }
 

@@ -10,6 +10,7 @@ import belt.client.ClusterClient;
 import belt.client.ServiceSummary;
 import belt.model.ContainerReuse;
 import belt.model.ProjectMount;
+import belt.model.ServiceVolumes;
 import belt.operations.applications.ApplicationsWiring;
 import belt.operations.applications.bind.BindConflicts;
 import belt.operations.applications.compose.Compose;
@@ -71,7 +72,7 @@ final class ComposeRestart implements Command {
         Forecast forecast = Forecast.of(manager);
         services.stream()
                 .filter(each -> !ContainerReuse.appliesTo(each.spec()))
-                .filter(each -> Forecast.keepsData(each.spec()))
+                .filter(each -> new ServiceVolumes(each.spec()).keepsData())
                 .forEach(each -> forecast.changeService(each.spec().forceUpdated()));
         return Execution.of(
                         call,

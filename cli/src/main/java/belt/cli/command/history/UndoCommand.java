@@ -6,7 +6,7 @@ import belt.cli.command.Execution;
 import belt.cli.command.ExposureGuard;
 import belt.cli.command.Opt;
 import belt.cli.command.RelocationGuard;
-import belt.cli.command.RevertGuard;
+import belt.cli.command.ServiceGuard;
 import belt.cli.command.Spec;
 import belt.cli.command.node.Quorum;
 import belt.cli.command.stack.RollbackRun;
@@ -21,7 +21,6 @@ import belt.model.Role;
 import belt.model.ServiceSpec;
 import belt.operations.access.api.Apis;
 import belt.operations.applications.relocation.Forecast;
-import belt.operations.applications.relocation.Relocation;
 import belt.operations.diagnosis.history.DeploymentUndo;
 import belt.operations.diagnosis.history.Undo;
 import belt.operations.diagnosis.history.UndoGuard;
@@ -68,17 +67,12 @@ final class UndoCommand implements Command {
         }
         PlannedChange plan = undo.plan(client);
         undoGuard.check(number != 0);
-        ServiceSpec before = entry.edit() instanceof Edit.OfService edit ? edit.before() : null;
-        var guard =
-                new RelocationGuard(
-                        call,
-                        before != null ? Forecast.ofService(client, before) : Relocation.NONE);
+        var guard = ServiceGuard.forRevert(call);
         return Execution.of(call, plan)
                 .binding(undo.entry().number())
                 .showing(call.out()::applied)
-                .guarded(guard::confirm)
                 .guarded(() -> confirmRisks(call, client, undo.entry()))
-                .guarded(() -> confirmRevert(call, client, undo.entry(), history))
+                .guarded(() -> confirmRevert(call, client, guard, undo.entry(), history))
                 .asking(
                         "Undo change %d, '%s' by %s?"
                                 .formatted(
@@ -86,7 +80,7 @@ final class UndoCommand implements Command {
                                         undo.entry().command(),
                                         undo.entry().author()))
                 .run(() -> {
-                    undo.run(client);
+                    undo.run(guard.accepting(client));
                     guard.reassignClaims();
                     call.out().say("change " + undo.entry().number() + " was reverted");
                     call.out().next("belt history");
@@ -94,11 +88,15 @@ final class UndoCommand implements Command {
     }
 
     private static void confirmRevert(
-            Call call, ClusterClient client, HistoryEntry entry, List<HistoryEntry> history)
+            Call call,
+            ClusterClient client,
+            ServiceGuard guard,
+            HistoryEntry entry,
+            List<HistoryEntry> history)
             throws InterruptedException {
         if (entry.edit() instanceof Edit.OfService edit) {
             ServiceSpec before = edit.before();
-            RevertGuard.confirm(call, client, edit.after(), before);
+            guard.confirm(client, edit.after(), before);
             if (before != null) {
                 ExposureGuard.confirmRestoredRoutes(
                         call,

@@ -3,8 +3,7 @@ package belt.cli.command.op;
 import belt.cli.command.Call;
 import belt.cli.command.Command;
 import belt.cli.command.Execution;
-import belt.cli.command.RelocationGuard;
-import belt.cli.command.RevertGuard;
+import belt.cli.command.ServiceGuard;
 import belt.cli.command.Spec;
 import belt.cli.output.Result;
 import belt.client.ClusterClient;
@@ -12,9 +11,6 @@ import belt.client.ServiceSummary;
 import belt.core.BeltException;
 import belt.model.ServiceSpec;
 import belt.operations.access.api.Apis;
-import belt.operations.applications.relocation.Forecast;
-import belt.operations.applications.relocation.Relocation;
-import belt.operations.applications.service.TaskLimit;
 import belt.operations.membership.MembershipWiring;
 import belt.operations.membership.tracking.ClusterOperation;
 import belt.operations.membership.tracking.OperationProblem;
@@ -23,7 +19,6 @@ import belt.operations.membership.upgrade.InterruptedUpgrades;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.plan.Phrase;
 import belt.operations.workspace.plan.PlannedChange;
-import java.util.List;
 import java.util.Optional;
 
 /// `belt op cancel`.
@@ -67,8 +62,7 @@ final class OpCancel implements Command {
         if (call.planning() && operation.seen() == null) {
             ClusterClient client = apis.manager().client();
             Optional<ServiceSummary> service = client.services().find(serviceOf(operation));
-            service.flatMap(ServiceSummary::previousSpec)
-                    .ifPresent(spec -> TaskLimit.check(client, List.of(spec)));
+
             if (service.isPresent()) {
                 var _ = confirmRollback(call, client, service.get());
             }
@@ -88,8 +82,8 @@ final class OpCancel implements Command {
             call.prompt().confirm("Roll back the update of " + service + "?");
             ClusterClient client = apis.manager().client();
             ServiceSummary seen = client.services().require(service);
-            RelocationGuard guard = confirmRollback(call, client, seen);
-            client.services().rollback(seen);
+            ServiceGuard guard = confirmRollback(call, client, seen);
+            guard.accepting(client).services().rollback(seen);
             guard.reassignClaims();
             call.out().next("belt op attach " + operation.id());
         } else if (operation.state().active()) {
@@ -108,16 +102,13 @@ final class OpCancel implements Command {
         }
     }
 
-    private static RelocationGuard confirmRollback(
+    private static ServiceGuard confirmRollback(
             Call call, ClusterClient client, ServiceSummary service) throws InterruptedException {
+        var guard = ServiceGuard.forRevert(call);
         ServiceSpec previous = service.previousSpec().orElse(null);
-        if (previous == null) {
-            return new RelocationGuard(call, Relocation.NONE); // the leader refuses
+        if (previous != null) { // otherwise the leader refuses
+            guard.confirm(client, service.spec(), previous.restoredOver(service.spec()));
         }
-        ServiceSpec restored = previous.restoredOver(service.spec());
-        RevertGuard.confirm(call, client, service.spec(), restored);
-        var guard = new RelocationGuard(call, Forecast.ofService(client, restored));
-        guard.confirmUpdate();
         return guard;
     }
 

@@ -4,11 +4,9 @@ import belt.cli.command.Call;
 import belt.client.ClusterClient;
 import belt.core.ClaimLabel;
 import belt.model.ServiceSpec;
-import belt.operations.applications.service.ForeignWriters;
 import belt.operations.applications.stack.ClaimPlan;
 import belt.operations.applications.stack.ClaimStep;
 import belt.operations.applications.stack.StackStep;
-import java.util.List;
 
 /// Tells the operator what claims mean for a service that is created or updated.
 final class ClaimNotes {
@@ -17,7 +15,7 @@ final class ClaimNotes {
     /// @throws belt.core.BeltException.Refused if the service's volumes cannot be claimed
     static void show(Call call, ClusterClient manager, ServiceSpec spec) {
         ClaimPlan plan = ClaimPlan.ofService(manager, spec);
-        new ForeignWriters(manager, call.out()).check(List.of(spec));
+
         plan.notices().forEach(call.out()::warn);
         for (StackStep step : plan.steps()) {
             if (call.planning()) {

@@ -3,16 +3,13 @@ package belt.cli.command.service;
 import belt.cli.command.Call;
 import belt.cli.command.Execution;
 import belt.cli.command.Opt;
-import belt.cli.command.RelocationGuard;
+import belt.cli.command.ServiceGuard;
 import belt.cli.output.Result;
 import belt.client.ClusterClient;
-import belt.client.Preflight;
 import belt.client.ServiceSummary;
 import belt.model.ServiceSpec;
 import belt.operations.access.api.SpecDiff;
 import belt.operations.applications.bind.BindConflicts;
-import belt.operations.applications.relocation.Forecast;
-import belt.operations.applications.service.TaskLimit;
 import belt.operations.applications.stack.HostAccessPlan;
 import belt.operations.workspace.plan.PlannedChange;
 import belt.spec.json.SpecCodec;
@@ -22,7 +19,17 @@ import java.util.List;
 ///
 /// @param seen the service as the command has read it
 /// @param spec the spec that it will have
-record ServiceChange(Call call, ClusterClient client, ServiceSummary seen, ServiceSpec spec) {
+record ServiceChange(
+        Call call,
+        ClusterClient client,
+        ServiceSummary seen,
+        ServiceSpec spec,
+        ServiceGuard guard) {
+
+    @FunctionalInterface
+    interface Request {
+        void send(ClusterClient writer) throws InterruptedException;
+    }
 
     static Opt<Boolean> detach() {
         return Opt.flag("-d, --detach").help("do not wait for the service to converge");
@@ -30,27 +37,20 @@ record ServiceChange(Call call, ClusterClient client, ServiceSummary seen, Servi
 
     /// @param check runs before the change, and also in a dry run
     /// @param request sends the change to the cluster
-    int run(boolean detach, Execution.Step check, Execution.Step request)
-            throws InterruptedException {
-        if (call.planning()) {
-            if (!spec.ports().equals(seen.spec().ports())) {
-                Preflight.checkPorts(spec, client.services().list());
-            }
-            TaskLimit.check(client, List.of(spec));
-        }
+    int run(boolean detach, Execution.Step check, Request request) throws InterruptedException {
         PlannedChange planned =
                 HostAccessPlan.highlight(
                         PlannedChange.ofFields(
                                 "service", seen.name(), SpecDiff.lines(seen.spec(), spec)),
                         spec);
-        var guard = new RelocationGuard(call, Forecast.ofService(client, spec));
+
         return Execution.of(call, planned)
                 .namingCluster()
                 .binding(List.of(seen.id(), SpecCodec.TASK.toJson(spec.task())))
                 .guarded(check)
-                .guarded(guard::confirmUpdate)
+                .guarded(() -> guard.confirm(client, seen.spec(), spec))
                 .run(() -> {
-                    request.run();
+                    request.send(guard.accepting(client));
                     guard.reassignClaims();
                     call.out()
                             .result(

@@ -3,9 +3,9 @@ package belt.cli.command.service;
 import belt.cli.command.Call;
 import belt.cli.command.Command;
 import belt.cli.command.Execution;
-import belt.cli.command.ExposureGuard;
 import belt.cli.command.Globals;
 import belt.cli.command.Opt;
+import belt.cli.command.ServiceGuard;
 import belt.cli.command.Spec;
 import belt.cli.output.Result;
 import belt.client.ClusterClient;
@@ -18,13 +18,11 @@ import belt.model.ContainerFeatures;
 import belt.model.ServiceMode;
 import belt.model.ServiceSpec;
 import belt.model.ServiceVolumes;
+import belt.model.exposure.Entrances;
 import belt.operations.access.api.Apis;
-import belt.operations.applications.ApplicationsWiring;
 import belt.operations.applications.compose.EnvFile;
-import belt.operations.applications.deploy.PortsInUse;
 import belt.operations.applications.service.ImageDigests;
 import belt.operations.applications.service.ResourceKind;
-import belt.operations.applications.service.TaskLimit;
 import belt.operations.applications.stack.ClaimPlan;
 import belt.operations.applications.stack.HostAccessPlan;
 import belt.operations.applications.stack.PortExposure;
@@ -129,45 +127,30 @@ final class ServiceCreate implements Command {
         if (!ContainerFeatures.CURRENT.requiredBy(wanted.container()).isEmpty()) {
             call.apis().manager().client().services().requireSupport(wanted);
         }
-        if (call.planning() && !wanted.ports().isEmpty()) {
-            Preflight.checkPorts(wanted, call.apis().manager().client().services().list());
-        }
-        if (call.planning()) {
-            checkTaskLimit(call, wanted);
-        }
         warnOfLateOptions(call);
         PortExposure.warnings(wanted).forEach(call.out()::warn);
+        var guard = ServiceGuard.forChange(call);
         return Execution.of(call, planned(wanted))
                 .namingCluster()
                 .binding(SpecCodec.SERVICE.toJson(wanted))
-                .guarded(() -> ExposureGuard.confirmChange(call, List.of(), wanted))
-                .guarded(() -> {
-                    if (wanted.hasRoutes()
-                            || !wanted.ports().isEmpty()
-                            || !wanted.privatePorts().isEmpty()) {
-                        PortsInUse.check(
-                                call.apis().manager().client(), List.of(wanted), List.of());
-                    }
-                })
-                .guarded(() ->
-                        new ApplicationsWiring(call.invocation())
-                                .confirmInheritedPorts(List.of(wanted), call.risks()))
                 .guarded(() -> {
                     if (!new ServiceVolumes(wanted).used().isEmpty()) {
                         ClaimNotes.show(call, call.apis().manager().client(), wanted);
                     }
                 })
+                .guarded(() -> confirm(call, guard, wanted))
                 .run(() -> {
                     Apis apis = call.apis();
                     Apis.Reached manager = apis.manager();
                     Secret login = ServiceFlags.login(call, registryAuth, wanted);
                     ServiceSpec pinned = ImageDigests.pin(manager.client(), wanted, "", login);
                     String id =
-                            manager.client()
+                            guard.accepting(manager.client())
                                     .services()
                                     .create(
                                             ResourceKind.requireFileIds(manager.client(), pinned),
                                             login);
+                    guard.reassignClaims();
                     // without --name the cluster chooses one
                     String made = wanted.name().isEmpty() ? id : wanted.name();
                     call.out().result(Result.of("service", made, "created").with("id", id), id);
@@ -281,15 +264,19 @@ final class ServiceCreate implements Command {
                 .toList();
     }
 
-    /// A service can be planned before its cluster is running.
-    private static void checkTaskLimit(Call call, ServiceSpec wanted) throws InterruptedException {
+    /// A service without ports or routes can be planned before its cluster is running.
+    private static void confirm(Call call, ServiceGuard guard, ServiceSpec wanted)
+            throws InterruptedException {
         ClusterClient manager;
         try {
             manager = call.apis().manager().client();
         } catch (BeltException e) {
-            call.out().detail("cannot check the task limit: " + e.getMessage());
+            if (!call.planning() || !wanted.ports().isEmpty() || Entrances.concerns(wanted)) {
+                throw e;
+            }
+            call.out().detail("the cluster cannot check the service: " + e.getMessage());
             return;
         }
-        TaskLimit.check(manager, List.of(wanted));
+        guard.confirm(manager, null, ResourceKind.requireFileIds(manager, wanted));
     }
 }

@@ -4,7 +4,7 @@ import belt.cli.command.Call;
 import belt.cli.command.Command;
 import belt.cli.command.Execution;
 import belt.cli.command.Opt;
-import belt.cli.command.RevertGuard;
+import belt.cli.command.ServiceGuard;
 import belt.cli.command.Spec;
 import belt.client.ClientProblem;
 import belt.client.ClusterClient;
@@ -52,17 +52,17 @@ final class ServiceRollback implements Command {
         }
         ServiceSpec restored = seen.previousSpec().orElseThrow().restoredOver(seen.spec());
         boolean inProject = seen.spec().dialect() == Dialect.COMPOSE;
-        return new ServiceChange(call, client, seen, restored)
+        return new ServiceChange(call, client, seen, restored, ServiceGuard.forRevert(call))
                 .run(
                         detach,
                         () -> {
                             if (restored.equals(seen.spec())) {
                                 reportNoChange(call, seen, inProject && requireChange);
                             }
-                            RevertGuard.confirm(call, client, seen.spec(), restored);
+
                             explainScope(call, seen);
                         },
-                        () -> client.services().rollback(seen));
+                        writer -> writer.services().rollback(seen));
     }
 
     private static int refuse(Call call, ServiceSummary seen) throws InterruptedException {

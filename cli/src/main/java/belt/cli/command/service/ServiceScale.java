@@ -4,6 +4,7 @@ import belt.cli.command.Call;
 import belt.cli.command.Command;
 import belt.cli.command.Execution;
 import belt.cli.command.Opt;
+import belt.cli.command.ServiceGuard;
 import belt.cli.command.Spec;
 import belt.cli.output.Result;
 import belt.cli.problem.CliProblem;
@@ -14,8 +15,6 @@ import belt.core.ClaimLabel;
 import belt.model.ServiceSpec;
 import belt.model.scale.Autoscale;
 import belt.operations.access.api.Apis;
-import belt.operations.applications.service.ForeignWriters;
-import belt.operations.applications.service.TaskLimit;
 import belt.operations.applications.stack.ClaimPlan;
 import belt.operations.applications.stack.ServicePhrases;
 import belt.operations.workspace.plan.PlannedChange;
@@ -60,7 +59,7 @@ final class ServiceScale implements Command {
         Apis apis = call.apis();
         ClusterClient client = apis.manager().client();
         var services = new LinkedHashMap<String, ServiceSummary>();
-        var scaledSpecs = new ArrayList<ServiceSpec>();
+        var changes = new ArrayList<ServiceGuard.Change>();
         for (String name : specs.keySet()) { // check all before changing the first
             ServiceSummary service = requireReplicated(client, name);
             ServiceSpec scaled = service.spec().withReplicas(specs.getOrDefault(name, 0L));
@@ -68,22 +67,24 @@ final class ServiceScale implements Command {
             if (scaled.replicas() > 1 && service.labels().containsKey(ClaimLabel.STACK_MARK)) {
                 ClaimPlan.ofService(client, scaled).notices().forEach(call.out()::warn);
             }
-            scaledSpecs.add(scaled);
+            changes.add(new ServiceGuard.Change(service.spec(), scaled));
             services.put(name, service);
         }
-        TaskLimit.check(client, scaledSpecs);
-        new ForeignWriters(client, call.out()).check(scaledSpecs);
+        var guard = ServiceGuard.forChange(call);
         return Execution.of(
                         call,
                         services.entrySet(),
                         each -> planned(each.getValue(), specs.getOrDefault(each.getKey(), 0L)))
+                .guarded(() -> guard.confirm(client, changes))
                 .run(() -> {
                     for (Map.Entry<String, ServiceSummary> each : services.entrySet()) {
                         String name = each.getKey();
                         ServiceSummary service = each.getValue();
                         long replicas = specs.getOrDefault(name, service.desired());
 
-                        client.services().change(service.id(), spec -> spec.withReplicas(replicas));
+                        guard.accepting(client)
+                                .services()
+                                .change(service.id(), spec -> spec.withReplicas(replicas));
                         call.out()
                                 .result(
                                         Result.of("service", service.name(), "scaled")

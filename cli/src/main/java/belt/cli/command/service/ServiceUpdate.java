@@ -2,8 +2,8 @@ package belt.cli.command.service;
 
 import belt.cli.command.Call;
 import belt.cli.command.Command;
-import belt.cli.command.ExposureGuard;
 import belt.cli.command.Opt;
+import belt.cli.command.ServiceGuard;
 import belt.cli.command.Spec;
 import belt.client.ClusterClient;
 import belt.client.Preflight;
@@ -95,18 +95,14 @@ final class ServiceUpdate implements Command {
         ClusterClient client = call.apis().manager().client();
         ServiceSummary seen = ServiceNames.require(client, call.argument(0));
         ServiceSpec spec = changed(call, client, seen, seen.spec());
-        return new ServiceChange(call, client, seen, spec)
+        return new ServiceChange(call, client, seen, spec, ServiceGuard.forChange(call))
                 .run(
                         call.has(detach),
-                        () -> {
-                            ClaimNotes.show(call, client, spec);
-                            ExposureGuard.confirmChange(call, List.of(seen.spec()), spec);
-                            ExposureGuard.confirmPorts(call, client, spec);
-                        },
-                        () ->
+                        () -> ClaimNotes.show(call, client, spec),
+                        writer ->
                                 update(
                                         call,
-                                        client,
+                                        writer,
                                         seen,
                                         ServiceFlags.login(call, registryAuth, spec)));
     }

@@ -1,5 +1,7 @@
 package belt.control.preview;
 
+import belt.control.allocator.PortAllocator;
+import belt.control.ops.ServiceOps;
 import belt.control.scheduler.TrialScheduler;
 import belt.model.Availability;
 import belt.model.EngineDescription;
@@ -35,6 +37,7 @@ import belt.store.Action;
 import belt.store.Entry;
 import belt.store.SoftChange;
 import belt.store.Store;
+import belt.store.TxResult;
 import belt.store.View;
 import java.time.Instant;
 import java.util.Collection;
@@ -43,6 +46,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -75,13 +79,16 @@ final class ClusterCopy implements AutoCloseable {
     }
 
     private static Stream<Task> relevantTasks(View view, Proposal proposal) {
+        if (proposal.steps().stream().noneMatch(step -> mayMoveTasks(step, proposal))) {
+            return Stream.empty();
+        }
         var nodes = new HashSet<NodeId>();
         var changed = new HashSet<ServiceId>();
         for (Step step : proposal.steps()) {
             switch (step) {
                 case Step.SetNode(var id, _) -> nodes.add(id);
                 case Step.Evacuate(var id, _) -> nodes.add(id);
-                case Step.PutService(var spec) ->
+                case Step.PutService(var spec, _) ->
                         view.serviceByName(spec.name())
                                 .filter(each ->
                                         !isPlain(spec)
@@ -105,6 +112,16 @@ final class ClusterCopy implements AutoCloseable {
                                             .limit(MAX_PENDING));
                         });
         return Stream.concat(ofServices, nodes.stream().flatMap(id -> view.tasksOn(id).stream()));
+    }
+
+    static boolean mayMoveTasks(Step step, Proposal proposal) {
+        return switch (step) {
+            case Step.PutService(var spec, _) ->
+                    proposal.intent() == Proposal.Intent.PLACEMENT
+                            || new ServiceVolumes(spec).keepsData();
+            case Step.RemoveService _ -> false;
+            default -> true;
+        };
     }
 
     /// Whether the tasks of a service are in nobody's way and tied to nothing: where one fits, all do.
@@ -156,7 +173,20 @@ final class ClusterCopy implements AutoCloseable {
 
     /// A conflict is ignored: the real request will be refused for it.
     void apply(Action... actions) {
-        store.apply(new Entry(now, List.of(List.of(actions))));
+        var _ = commit(List.of(actions));
+    }
+
+    private TxResult commit(List<Action> actions) {
+        return store.apply(new Entry(now, List.of(actions))).getFirst();
+    }
+
+    /// The leader's rules for requests, applied to the copy.
+    ServiceOps services() {
+        return new ServiceOps(
+                store,
+                actions -> CompletableFuture.completedFuture(commit(actions)),
+                PortAllocator::choose,
+                () -> now);
     }
 
     void put(Node node, NodeState state) {

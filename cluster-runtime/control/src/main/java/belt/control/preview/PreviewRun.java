@@ -1,6 +1,7 @@
 package belt.control.preview;
 
 import belt.control.ops.ServiceClaims;
+import belt.control.ops.ServiceRisks;
 import belt.control.volume.BindVolumes;
 import belt.control.volume.VolumeLocations;
 import belt.model.Availability;
@@ -16,12 +17,14 @@ import belt.model.ServiceSpec;
 import belt.model.ServiceVolumes;
 import belt.model.Task;
 import belt.model.placement.Requirements;
+import belt.model.preview.Finding;
 import belt.model.preview.Preview;
 import belt.model.preview.Proposal;
 import belt.model.preview.Proposal.Fate;
 import belt.model.preview.Proposal.Step;
 import belt.store.Action;
 import belt.store.View;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -29,6 +32,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /// Makes the steps of one proposal in a {@link ClusterCopy}. A step for a node or service that is gone has no effect.
 final class PreviewRun {
@@ -38,6 +42,7 @@ final class PreviewRun {
     private final LeftData data;
     private final ClaimPolicy claims;
     private final Evictions evictions;
+    private final List<Finding> findings = new ArrayList<>();
 
     // since the tasks last moved
     private final Set<NodeId> affected = new LinkedHashSet<>();
@@ -59,11 +64,9 @@ final class PreviewRun {
 
     void apply(Step step) {
         switch (step) {
-            case Step.PutService(var spec) -> putService(withNetworkIds(spec));
-            case Step.RemoveService(var id) -> {
-                copy.delete(List.copyOf(view.tasksOf(id)));
-                copy.apply(new Action.RemoveService(id));
-            }
+            case Step.PutService put -> putService(put);
+            case Step.RemoveService(var name) ->
+                    view.serviceByName(name).ifPresent(this::removeService);
             case Step.ReleaseClaim(var volume) ->
                     copy.apply(new Action.RemoveClaim(volume, Action.ANY_VERSION));
             case Step.RestoreVolume(var volume) -> {
@@ -86,7 +89,8 @@ final class PreviewRun {
                 evictions.stranded(),
                 claims.reassignments(),
                 claims.conflicts(),
-                data.disks());
+                data.disks(),
+                findings);
     }
 
     /// Networks that earlier steps of a deployment create are unknown here, and restrict nothing.
@@ -103,8 +107,24 @@ final class PreviewRun {
         return spec.changeTask(task -> task.withNetworks(known));
     }
 
-    private void putService(ServiceSpec spec) {
-        Service before = view.serviceByName(spec.name()).orElse(null);
+    private void removeService(Service service) {
+        judge(service, null);
+        copy.delete(List.copyOf(view.tasksOf(service.id())));
+        copy.apply(new Action.RemoveService(service.id()));
+    }
+
+    private void judge(@Nullable Service current, @Nullable ServiceSpec wanted) {
+        if (proposal.intent() != Proposal.Intent.PLACEMENT) {
+            findings.addAll(
+                    ServiceRisks.of(
+                            view,
+                            current == null ? null : current.spec(),
+                            wanted,
+                            proposal.intent() == Proposal.Intent.REVERT));
+        }
+    }
+
+    private void storeUnchecked(@Nullable Service before, ServiceSpec spec) {
         Service after =
                 before != null
                         ? before.withSpec(spec)
@@ -120,6 +140,22 @@ final class PreviewRun {
                                 0);
         ServiceClaims.released(view, after).forEach(copy::apply);
         copy.apply(new Action.PutService(after, Action.ANY_VERSION));
+    }
+
+    private void putService(Step.PutService step) {
+        ServiceSpec spec = step.spec();
+        Service before = step.creates() ? null : view.serviceByName(spec.name()).orElse(null);
+        judge(before, spec);
+        if (proposal.intent() == Proposal.Intent.PLACEMENT) {
+            storeUnchecked(before, withNetworkIds(spec));
+        } else if (before == null) {
+            var _ = copy.services().create(spec);
+        } else {
+            copy.services().update(before.id(), before.meta().version(), spec);
+        }
+        if (!ClusterCopy.mayMoveTasks(step, proposal)) {
+            return;
+        }
         var volumes = new ServiceVolumes(spec);
         view.claims().stream()
                 .filter(claim -> volumes.uses(claim.volume()))

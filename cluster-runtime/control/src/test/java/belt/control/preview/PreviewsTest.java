@@ -79,7 +79,7 @@ class PreviewsTest {
     }
 
     private Preview preview(Step... steps) throws InterruptedException {
-        return preview(new Proposal(List.of(steps), false, false));
+        return preview(new Proposal(List.of(steps), false, false, Proposal.Intent.PLACEMENT));
     }
 
     private Preview preview(Proposal proposal) throws InterruptedException {
@@ -168,7 +168,9 @@ class PreviewsTest {
         }
 
         Preview preview =
-                preview(new Step.PutService(database()), new Step.Evacuate(from, Fate.DRAINED));
+                preview(
+                        new Step.PutService(database(), false),
+                        new Step.Evacuate(from, Fate.DRAINED));
 
         assertThat(preview.stranded())
                 .singleElement()
@@ -183,7 +185,7 @@ class PreviewsTest {
         NodeId holder = nodeOf(create(database()));
         List<Step> drain = List.of(new Step.Evacuate(holder, Fate.DRAINED));
 
-        Preview held = preview(new Proposal(drain, false, false));
+        Preview held = preview(new Proposal(drain, false, false, Proposal.Intent.PLACEMENT));
         assertThat(held.stranded())
                 .extracting(Preview.Stranded::cause)
                 .containsExactly(Cause.CLAIM);
@@ -191,7 +193,8 @@ class PreviewsTest {
         assertThat(preview(new Step.Evacuate(holder, Fate.RETURNS)).stranded())
                 .extracting(Preview.Stranded::cause)
                 .containsExactly(Cause.RETURN);
-        assertThat(preview(new Proposal(drain, true, false))).isEqualTo(Preview.NONE);
+        assertThat(preview(new Proposal(drain, true, false, Proposal.Intent.PLACEMENT)))
+                .isEqualTo(Preview.NONE);
     }
 
     @Test
@@ -202,7 +205,8 @@ class PreviewsTest {
         nodes.forEach(node ->
                 inTurn.addAll(List.of(new Step.Evacuate(node, Fate.RETURNS), new Step.Settle())));
 
-        assertThat(preview(new Proposal(inTurn, false, false))).isEqualTo(Preview.NONE);
+        assertThat(preview(new Proposal(inTurn, false, false, Proposal.Intent.PLACEMENT)))
+                .isEqualTo(Preview.NONE);
         assertThat(
                         preview(
                                         new Step.Evacuate(nodes.get(0), Fate.RETURNS),
@@ -254,7 +258,7 @@ class PreviewsTest {
         assertThat(
                         preview(
                                 new Step.Evacuate(new NodeId("gone"), Fate.DELETED),
-                                new Step.RemoveService(new ServiceId("gone")),
+                                new Step.RemoveService("gone"),
                                 new Step.ReleaseClaim("gone"),
                                 new Step.RestoreVolume("gone")))
                 .isEqualTo(Preview.NONE);

@@ -12,6 +12,7 @@ import belt.control.ops.NodeOps;
 import belt.control.ops.OperatorOps;
 import belt.control.ops.ResourceOps;
 import belt.control.ops.ServiceOps;
+import belt.control.ops.ServiceRisks;
 import belt.control.ops.TicketOps;
 import belt.control.roles.RaftMembership;
 import belt.control.scheduler.PlacementReport;
@@ -53,6 +54,7 @@ import belt.model.TaskId;
 import belt.model.Usage;
 import belt.model.health.ClusterProblem;
 import belt.model.health.ServiceVerdict;
+import belt.model.preview.Finding;
 import belt.model.preview.Preview;
 import belt.model.preview.Proposal;
 import belt.spec.ApiError;
@@ -64,6 +66,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /// The changes that the API can make, on the leader.
 public final class DaemonControl implements ClusterControl {
@@ -143,6 +146,11 @@ public final class DaemonControl implements ClusterControl {
     @Override
     public Preview preview(Proposal proposal) throws InterruptedException {
         return role.previews().of(proposal);
+    }
+
+    @Override
+    public List<Finding> risks(@Nullable ServiceSpec current, ServiceSpec wanted, boolean reverts) {
+        return role.store().read(view -> ServiceRisks.of(view, current, wanted, reverts));
     }
 
     @Override

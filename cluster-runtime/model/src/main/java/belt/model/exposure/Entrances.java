@@ -1,5 +1,6 @@
 package belt.model.exposure;
 
+import belt.core.Words;
 import belt.model.PortConfig;
 import belt.model.PrivatePort;
 import belt.model.Protocol;
@@ -267,7 +268,30 @@ public record Entrances(List<ServiceSpec> before, List<ServiceSpec> after) {
     private static String describe(PortConfig port) {
         return (port.published() == 0 ? "" : port.published() + ":")
                 + port.target()
-                + "/tcp"
+                + "/"
+                + Words.lower(port.protocol())
                 + (port.mode() == PublishMode.HOST ? "@host" : "");
+    }
+
+    /// The public ports of a spec that are private or unpublished in the live service. A public port that is only renumbered does not count.
+    public static Stream<String> publicAgain(ServiceSpec live, ServiceSpec wanted) {
+        return wanted.ports().stream()
+                .filter(port -> !isPublic(port, live))
+                .map(port -> describe(port) + " of " + wanted.name());
+    }
+
+    private static boolean isPublic(PortConfig port, ServiceSpec live) {
+        boolean restricted =
+                live.privatePorts().stream()
+                        .anyMatch(each ->
+                                each.target() == port.target()
+                                        && each.protocol() == port.protocol());
+        return live.ports().stream()
+                .filter(each -> each.protocol() == port.protocol())
+                .anyMatch(each ->
+                        each.target() == port.target()
+                                || (!restricted
+                                        && port.published() != 0
+                                        && each.published() == port.published()));
     }
 }

@@ -4,7 +4,7 @@ import belt.model.NodeId;
 import belt.model.placement.LocalMount;
 import java.util.List;
 
-/// What a {@link Proposal} does to tasks, beyond that they move. Nodes are given by name. Components are only added at the end.
+/// What a {@link Proposal} puts at risk, and does to tasks beyond moving them. Nodes are given by name. Components are only added at the end.
 ///
 /// @param data what stays behind
 /// @param stranded tasks that have no other place
@@ -16,9 +16,10 @@ public record Preview(
         List<Stranded> stranded,
         List<Reassignment> reassignments,
         List<Conflict> conflicts,
-        List<DeletedDisk> disks) {
+        List<DeletedDisk> disks,
+        List<Finding> findings) {
     public static final Preview NONE =
-            new Preview(List.of(), List.of(), List.of(), List.of(), List.of());
+            new Preview(List.of(), List.of(), List.of(), List.of(), List.of(), List.of());
 
     public Preview {
         data = List.copyOf(data);
@@ -26,6 +27,7 @@ public record Preview(
         reassignments = List.copyOf(reassignments);
         conflicts = List.copyOf(conflicts);
         disks = List.copyOf(disks);
+        findings = List.copyOf(findings);
     }
 
     /// Data that a service has on a node and will not have elsewhere.

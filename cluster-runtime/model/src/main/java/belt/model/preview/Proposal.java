@@ -3,7 +3,6 @@ package belt.model.preview;
 import belt.model.NodeId;
 import belt.model.NodeSpec;
 import belt.model.Role;
-import belt.model.ServiceId;
 import belt.model.ServiceSpec;
 import belt.model.placement.HostFacts;
 import java.util.List;
@@ -15,16 +14,29 @@ import java.util.Map;
 /// @param movesVolumes whether the claimed volumes of evacuated nodes go along with their tasks
 /// @param reassignsClaims whether default claims go to another node, without their data, although their tasks could wait. The removal of
 ///     a node always has this effect
-public record Proposal(List<Step> steps, boolean movesVolumes, boolean reassignsClaims) {
+public record Proposal(
+        List<Step> steps, boolean movesVolumes, boolean reassignsClaims, Intent intent) {
     public Proposal {
         steps = List.copyOf(steps);
     }
 
-    public sealed interface Step {
-        /// Creates the service of this name, or replaces its spec.
-        record PutService(ServiceSpec spec) implements Step {}
+    /// How the steps for services are judged.
+    public enum Intent {
+        /// Only their effect on tasks counts. They may refer to networks and files that do not exist yet.
+        PLACEMENT,
+        /// They are refused as the requests would be, and their risks are named. Only tasks with data move.
+        CHANGE,
+        /// The same for a return to earlier specs.
+        REVERT
+    }
 
-        record RemoveService(ServiceId id) implements Step {}
+    public sealed interface Step {
+        /// Replaces the spec of the service of this name, or creates it.
+        ///
+        /// @param creates whether the name must be free
+        record PutService(ServiceSpec spec, boolean creates) implements Step {}
+
+        record RemoveService(String name) implements Step {}
 
         record ReleaseClaim(String volume) implements Step {}
 

@@ -8,12 +8,10 @@ import belt.model.Availability;
 import belt.model.NodeId;
 import belt.model.NodeSpec;
 import belt.model.Role;
-import belt.model.ServiceId;
 import belt.model.ServiceSpec;
 import belt.model.ServiceVolumes;
 import belt.model.placement.HostFacts;
 import belt.model.placement.HostGroups;
-import belt.model.placement.LocalMount;
 import belt.model.preview.Proposal;
 import belt.model.preview.Proposal.Fate;
 import belt.model.preview.Proposal.Step;
@@ -39,6 +37,7 @@ public final class Forecast {
     private boolean changesServices;
     private boolean movesVolumes;
     private boolean reassignsClaims;
+    private Proposal.Intent intent = Proposal.Intent.PLACEMENT;
 
     private Forecast(ClusterClient client) {
         this.client = client;
@@ -123,24 +122,36 @@ public final class Forecast {
         return this;
     }
 
+    public Forecast judging(Proposal.Intent other) {
+        intent = other;
+        return this;
+    }
+
     public Forecast releaseClaim(String volume) {
         return add(new Step.ReleaseClaim(volume));
     }
 
-    /// A service is created. It can only conflict with the claims of its volumes.
+    /// A service is created. Unless it is judged, it can only conflict with the claims of its volumes.
     public Forecast addService(ServiceSpec spec) {
-        return keepsData(spec) || HostGroups.appliesTo(spec) ? changeService(spec) : this;
+        boolean judged = intent != Proposal.Intent.PLACEMENT;
+        return judged || new ServiceVolumes(spec).keepsData() || HostGroups.appliesTo(spec)
+                ? put(spec, judged)
+                : this;
     }
 
     /// The service of this name gets another spec.
     public Forecast changeService(ServiceSpec spec) {
+        return put(spec, false);
+    }
+
+    private Forecast put(ServiceSpec spec, boolean creates) {
         changesServices = true;
-        return add(new Step.PutService(spec.withRegistryAuth(null)));
+        return add(new Step.PutService(spec.withRegistryAuth(null), creates));
     }
 
     /// A service is removed: its tasks need no place.
-    public Forecast removeService(String id) {
-        return add(new Step.RemoveService(new ServiceId(id)));
+    public Forecast removeService(String name) {
+        return add(new Step.RemoveService(name));
     }
 
     /// The tasks move for the changes so far; further changes happen after that.
@@ -164,7 +175,7 @@ public final class Forecast {
                 .orElseThrow(() ->
                         new BeltException.Refused(
                                         ClientProblem.NOT_UNDERSTOOD,
-                                        "the managers' beltd is too old to tell what this change does to tasks and their data")
+                                        "the managers' beltd is too old to check this change")
                                 .withDetail("nothing was changed; upgrade the cluster first")
                                 .withRemedy("belt upgrade"));
     }
@@ -186,21 +197,10 @@ public final class Forecast {
     }
 
     private Optional<Relocation> findResult() {
-        return mayEvict()
+        return mayEvict() || intent != Proposal.Intent.PLACEMENT
                 ? client.services()
-                        .preview(new Proposal(steps, movesVolumes, reassignsClaims))
+                        .preview(new Proposal(steps, movesVolumes, reassignsClaims, intent))
                         .map(preview -> new Relocation(preview, ""))
                 : Optional.of(Relocation.NONE);
-    }
-
-    /// What a service's new spec does to its data. Asks nothing unless it keeps data on its nodes.
-    public static Relocation ofService(ClusterClient client, ServiceSpec spec) {
-        return keepsData(spec) ? of(client).changeService(spec).result() : Relocation.NONE;
-    }
-
-    /// Whether the tasks of a service have data on their nodes.
-    public static boolean keepsData(ServiceSpec spec) {
-        return !LocalMount.in(spec.task()).isEmpty()
-                || !new ServiceVolumes(spec).listed().isEmpty();
     }
 }

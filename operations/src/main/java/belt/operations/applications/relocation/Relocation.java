@@ -230,7 +230,8 @@ public record Relocation(Preview preview, String doubt) {
                         stranded(),
                         reassignments(),
                         preview.conflicts(),
-                        preview.disks()),
+                        preview.disks(),
+                        preview.findings()),
                 doubt);
     }
 }

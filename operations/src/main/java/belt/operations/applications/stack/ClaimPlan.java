@@ -2,6 +2,7 @@ package belt.operations.applications.stack;
 
 import belt.client.ClusterClient;
 import belt.core.BeltException;
+import belt.model.DataChange;
 import belt.model.Mount;
 import belt.model.ServiceSpec;
 import belt.model.ServiceVolumes;

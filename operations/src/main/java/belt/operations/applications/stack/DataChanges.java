@@ -3,6 +3,7 @@ package belt.operations.applications.stack;
 import belt.client.ClaimSummary;
 import belt.client.ClusterClient;
 import belt.client.ServiceSummary;
+import belt.model.DataChange;
 import belt.model.Dialect;
 import belt.model.LocalVolume;
 import belt.model.NodeVolumes;
@@ -70,7 +71,7 @@ final class DataChanges {
     }
 
     /// Describes the changes that leave data behind; empty if none does.
-    static Optional<String> describe(ClusterClient manager, List<DataChange> changes) {
+    private static Optional<String> describe(ClusterClient manager, List<DataChange> changes) {
         if (changes.isEmpty()) {
             return Optional.empty();
         }

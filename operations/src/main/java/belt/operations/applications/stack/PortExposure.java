@@ -1,14 +1,12 @@
 package belt.operations.applications.stack;
 
 import belt.client.PublishedPort;
-import belt.model.PortConfig;
 import belt.model.PrivatePort;
 import belt.model.ServiceSpec;
 import belt.model.exposure.Entrances;
 import belt.operations.workspace.invocation.Reporter;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 
 /// Tells which clients the ports of a service admit.
 public final class PortExposure {
@@ -37,26 +35,6 @@ public final class PortExposure {
             }
         }
         return warnings.stream().distinct().toList();
-    }
-
-    /// The public ports of a spec that are private or unpublished in the live service. A public port that is only renumbered does not count.
-    static Stream<PortConfig> opened(ServiceSpec live, ServiceSpec wanted) {
-        return wanted.ports().stream().filter(port -> !isPublic(port, live));
-    }
-
-    private static boolean isPublic(PortConfig port, ServiceSpec live) {
-        boolean restricted =
-                live.privatePorts().stream()
-                        .anyMatch(each ->
-                                each.target() == port.target()
-                                        && each.protocol() == port.protocol());
-        return live.ports().stream()
-                .filter(each -> each.protocol() == port.protocol())
-                .anyMatch(each ->
-                        each.target() == port.target()
-                                || (!restricted
-                                        && port.published() != 0
-                                        && each.published() == port.published()));
     }
 
     /// The published ports of a service, except those that lead past a protected route. Only these are opened in a firewall.

@@ -5,6 +5,7 @@ import belt.client.ClusterClient;
 import belt.client.ServiceSummary;
 import belt.client.SharedFile;
 import belt.core.BeltException;
+import belt.model.DataChange;
 import belt.model.FileKind;
 import belt.model.ServiceSpec;
 import belt.model.TypedResource;

@@ -2,7 +2,6 @@ package belt.operations.applications.stack;
 
 import belt.client.ClientProblem;
 import belt.client.ClusterClient;
-import belt.client.PublishedPort;
 import belt.client.ServiceSummary;
 import belt.client.image.ClusterImageSummary;
 import belt.core.BeltException;
@@ -24,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 public final class RollbackChecks {
     private RollbackChecks() {}
 
-    /// Checks the rollback of one service. The leader checks its secrets, configs, networks and routes.
+    /// Checks the claims and images for the rollback of one service. The leader checks the rest.
     ///
     /// @param current null if the service is recreated
     /// @param risks receives a description of each risk, and throws if the operator does not accept it
@@ -60,11 +59,6 @@ public final class RollbackChecks {
                                     .formatted(restored.name(), missing.get()))
                     .withRemedy("belt image ls");
         }
-        if (current != null) {
-            DataChanges.describe(manager, DataChange.between(current, restored))
-                    .ifPresent(text -> risks.accept(text, Risk.DATA_LOSS));
-            checkPorts(openedPorts(current, restored).toList(), risks);
-        }
         new ImageSecrets(manager).confirm(current, restored, risks);
     }
 
@@ -89,20 +83,6 @@ public final class RollbackChecks {
         }
     }
 
-    /// Checks the cluster's routes for a change that replaces `current` with `restored`.
-    public static void checkRoutes(
-            ClusterClient manager,
-            List<ServiceSpec> current,
-            List<ServiceSpec> restored,
-            BiConsumer<String, Risk> risks) {
-        if (Stream.concat(current.stream(), restored.stream()).anyMatch(Entrances::concerns)) {
-            List<ServiceSpec> cluster =
-                    manager.services().list().stream().map(ServiceSummary::spec).toList();
-            List<String> replaced = current.stream().map(ServiceSpec::name).toList();
-            checkRoutes(Entrances.of(cluster, restored, replaced).reopened(), risks);
-        }
-    }
-
     /// @param opened the result of {@link Entrances#reopened}
     public static void checkRoutes(List<String> opened, BiConsumer<String, Risk> risks) {
         if (!opened.isEmpty()) {
@@ -110,11 +90,6 @@ public final class RollbackChecks {
                     "the rollback can give more clients access to " + Risks.named(opened),
                     Risk.EXPOSE);
         }
-    }
-
-    static Stream<String> openedPorts(ServiceSpec current, ServiceSpec restored) {
-        return PortExposure.opened(current, restored)
-                .map(port -> PublishedPort.of(port) + " of " + restored.name());
     }
 
     /// Finds a cluster image that the specs need and that no node has.

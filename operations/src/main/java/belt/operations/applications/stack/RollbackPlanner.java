@@ -139,7 +139,7 @@ public final class RollbackPlanner {
 
     private Stream<String> openedPorts(ServiceSpec restored) {
         return live.service(restored.name()).stream()
-                .flatMap(current -> RollbackChecks.openedPorts(current.spec(), restored));
+                .flatMap(current -> Entrances.publicAgain(current.spec(), restored));
     }
 
     /// The step for a service that is not simply compared with the release.

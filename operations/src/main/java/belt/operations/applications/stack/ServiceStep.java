@@ -279,7 +279,7 @@ public sealed interface ServiceStep extends StackStep {
 
         @Override
         public void applyTo(Forecast forecast) {
-            forecast.removeService(id);
+            forecast.removeService(name);
         }
     }
 }

@@ -271,7 +271,7 @@ public record StackPlan(String stack, List<StackStep> steps) implements Plan<Sta
 
     /// What the steps do to tasks and their data. Reads nothing unless a service keeps data on its nodes.
     public Relocation relocation(ClusterClient manager) {
-        return services().anyMatch(Forecast::keepsData)
+        return services().map(ServiceVolumes::new).anyMatch(ServiceVolumes::keepsData)
                 ? applyTo(Forecast.of(manager)).result()
                 : Relocation.NONE;
     }

@@ -9,7 +9,6 @@ import belt.model.Edit;
 import belt.model.NetworkSpec;
 import belt.model.NodeSpec;
 import belt.operations.access.api.SpecDiff;
-import belt.operations.applications.service.TaskLimit;
 import belt.operations.workspace.plan.PlannedChange;
 import java.util.List;
 import java.util.Optional;
@@ -60,9 +59,7 @@ public record Undo(HistoryEntry entry) {
                     .withDetail("undo the later change first")
                     .withRemedy("belt history");
         }
-        if (entry.edit() instanceof Edit.OfService edit && edit.before() != null) {
-            TaskLimit.check(client, List.of(edit.before()));
-        }
+
         if (entry.isCreation()) {
             return PlannedChange.remove(entry.kind(), entry.name(), "");
         }

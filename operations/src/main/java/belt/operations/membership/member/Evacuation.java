@@ -74,7 +74,7 @@ public final class Evacuation {
     /// A higher update parallelism raises this, but never to all tasks.
     public static long mayLack(ServiceSummary service) {
         long share =
-                service.spec().replicated() && Forecast.keepsData(service.spec())
+                service.spec().replicated() && new ServiceVolumes(service.spec()).keepsData()
                         ? 1
                         : service.desired() / 4;
         long parallelism =

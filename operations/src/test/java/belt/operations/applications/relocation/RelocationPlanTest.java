@@ -42,7 +42,8 @@ class RelocationPlanTest {
                                 List.of(),
                                 List.of(),
                                 List.of(),
-                                List.of(new Preview.DeletedDisk("n1", List.of(), List.of()))),
+                                List.of(new Preview.DeletedDisk("n1", List.of(), List.of())),
+                                List.of()),
                         "");
         PlannedChange saved =
                 planned(List.of(new Data(FILES, "web", "n1")), "no room", List.of()).getFirst();
@@ -70,7 +71,9 @@ class RelocationPlanTest {
                         reason.equals(CLAIMED) ? Preview.Cause.CLAIM : Preview.Cause.OTHER,
                         reason,
                         mounts);
-        return new Relocation(new Preview(data, List.of(db), List.of(), List.of(), List.of()), "")
+        return new Relocation(
+                        new Preview(data, List.of(db), List.of(), List.of(), List.of(), List.of()),
+                        "")
                 .planned();
     }
 }

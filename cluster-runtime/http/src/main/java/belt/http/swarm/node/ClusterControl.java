@@ -31,6 +31,7 @@ import belt.model.TaskId;
 import belt.model.Usage;
 import belt.model.health.ClusterProblem;
 import belt.model.health.ServiceVerdict;
+import belt.model.preview.Finding;
 import belt.model.preview.Preview;
 import belt.model.preview.Proposal;
 import belt.store.View;
@@ -40,6 +41,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /// Changes the cluster's state, on its leader. Requests are already validated on their own; checks that need the state
 /// (versions, names in use, quorum) are made by the implementation, which throws a {@link belt.core.BeltException}
@@ -77,6 +79,11 @@ public interface ClusterControl {
 
     /// What a change would do to tasks and their data. Changes nothing.
     Preview preview(Proposal proposal) throws InterruptedException;
+
+    /// What a new spec puts at risk, as a preview names it.
+    ///
+    /// @param current null if the service is created
+    List<Finding> risks(@Nullable ServiceSpec current, ServiceSpec wanted, boolean reverts);
 
     /// Replaces some tasks by the rules of their service's updates.
     ///

@@ -140,7 +140,7 @@ public final class ServicesApi {
         ReservedObjects.checkService(exchange, cluster.store(), spec);
         checkHostAccess(exchange, cluster, spec);
         NodePorts.check(spec, null);
-        SecondEntrances.check(exchange, cluster.store(), null, spec);
+        var _ = Consent.require(exchange, cluster.control().risks(null, spec, false));
         ServiceId id =
                 cluster.control().createService(spec.withRegistryAuth(registryAuth(exchange)));
         exchange.json(
@@ -199,11 +199,14 @@ public final class ServicesApi {
             checkHostAccess(exchange, cluster, service.previousSpec());
             ServiceSpec previous = service.previousSpec();
             if (previous != null) {
-                SecondEntrances.check(
-                        exchange,
-                        cluster.store(),
-                        service.spec(),
-                        previous.restoredOver(service.spec()));
+                warnings.addAll(
+                        Consent.require(
+                                exchange,
+                                cluster.control()
+                                        .risks(
+                                                service.spec(),
+                                                previous.restoredOver(service.spec()),
+                                                true)));
             }
             cluster.control().rollbackService(service.id(), version);
         } else {
@@ -216,7 +219,9 @@ public final class ServicesApi {
             ReservedObjects.checkService(exchange, cluster.store(), spec);
             checkHostAccess(exchange, cluster, spec);
             NodePorts.check(spec, service.spec());
-            SecondEntrances.check(exchange, cluster.store(), service.spec(), spec);
+            warnings.addAll(
+                    Consent.require(
+                            exchange, cluster.control().risks(service.spec(), spec, false)));
             refuseBackupInTrial(cluster, service, spec);
             Secret sentAuth = registryAuth(exchange);
             Secret auth = sentAuth == null ? keptAuth(exchange, service) : sentAuth;

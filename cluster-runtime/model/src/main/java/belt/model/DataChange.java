@@ -1,9 +1,6 @@
-package belt.operations.applications.stack;
+package belt.model;
 
 import belt.core.ClaimLabel;
-import belt.model.Mount;
-import belt.model.ProjectMount;
-import belt.model.ServiceSpec;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -12,14 +9,14 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /// A path at which a service would see other data than before.
-record DataChange(String service, Path path, Location before, Location after) {
+public record DataChange(String service, Path path, Location before, Location after) {
     /// Where a path of a container is stored.
     ///
     /// @param source the name of a volume, or `/` for the node's file system; empty if the content does not outlast the container
     /// @param within the path in the source
     /// @param local whether the source is a volume on a node's own disk
     /// @param data false for content that comes from the image or the project's read-only files
-    record Location(String source, Path within, boolean local, boolean data) {
+    public record Location(String source, Path within, boolean local, boolean data) {
         private static final Location IMAGE = new Location("", Path.of(""), false, false);
 
         private String text() {
@@ -38,7 +35,7 @@ record DataChange(String service, Path path, Location before, Location after) {
     }
 
     /// Compares every mount point of both specs. Mounting project files inside a volume is configuration, and is not reported.
-    static List<DataChange> between(ServiceSpec before, ServiceSpec after) {
+    public static List<DataChange> between(ServiceSpec before, ServiceSpec after) {
         List<Path> mounted = targets(before).toList();
         var changes = new ArrayList<DataChange>();
         for (Path path :
@@ -60,11 +57,11 @@ record DataChange(String service, Path path, Location before, Location after) {
         return changes;
     }
 
-    static Stream<Path> targets(ServiceSpec spec) {
+    public static Stream<Path> targets(ServiceSpec spec) {
         return spec.container().mounts().stream().map(DataChange::target);
     }
 
-    static Stream<String> sources(ServiceSpec spec) {
+    public static Stream<String> sources(ServiceSpec spec) {
         return targets(spec).map(path -> locate(spec, path).source());
     }
 
@@ -98,7 +95,7 @@ record DataChange(String service, Path path, Location before, Location after) {
                 : Location.IMAGE;
     }
 
-    String text() {
+    public String text() {
         return "%s will no longer see its data in %s: it gets %s instead of %s, which is kept"
                 .formatted(service, path, after.text(), before.text());
     }

@@ -1,0 +1,43 @@
+package belt.http.swarm.service;
+
+import belt.http.server.Exchange;
+import belt.model.preview.Finding;
+import belt.spec.ApiError;
+import java.util.List;
+import java.util.Objects;
+
+/// Holds the findings for a change of a service against what its sender has accepted.
+final class Consent {
+    private Consent() {}
+
+    /// @return the warnings for the response
+    /// @throws ApiError if a risk needs a consent that the request lacks
+    static List<String> require(Exchange exchange, List<Finding> findings) {
+        String accepted = exchange.header(Finding.HEADER);
+        if (accepted != null) {
+            List<String> risks = List.of(accepted.split(","));
+            for (Finding each : findings) {
+                if (each.kind() != Finding.Kind.WARNING && !risks.contains(each.kind().risk())) {
+                    throw new ApiError(
+                            409,
+                            "the risk %s arose after the command had checked the change: %s; run it again"
+                                    .formatted(each.kind().risk(), each.text()));
+                }
+            }
+            return List.of();
+        }
+        // A deployment is checked as a whole, and its steps may pass through states that its result
+        // does not have.
+        if (Objects.toString(exchange.header("User-Agent"), "").startsWith("belt")) {
+            return List.of();
+        }
+        for (Finding each : findings) {
+            if (each.kind() == Finding.Kind.ENTRANCE) {
+                throw ApiError.badRequest(
+                        each.text()
+                                + "; to allow it, make the change with belt and --accept-risk expose");
+            }
+        }
+        return findings.stream().map(Finding::text).toList();
+    }
+}
