@@ -81,8 +81,8 @@ public final class ServiceRisks {
                                 .map(Service::spec)
                                 .filter(Entrances::concerns)
                                 .toList(),
-                        Stream.ofNullable(wanted).toList(),
-                        Stream.ofNullable(current).map(ServiceSpec::name).toList());
+                        wanted == null ? List.of() : List.of(wanted),
+                        current == null ? List.of() : List.of(current.name()));
         List<String> opened = entrances.opened();
         List<String> all = reverts ? entrances.reopened() : opened;
         String verb = reverts ? "the rollback can give" : "this gives";

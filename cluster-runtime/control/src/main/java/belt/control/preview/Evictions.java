@@ -85,10 +85,10 @@ final class Evictions {
             Candidate candidate = copy.candidate(copy.node(node.id()));
             strandProxy(node, stage);
             live(node)
-                    .filter(task -> requirements.containsKey(task.serviceId()))
-                    .filter(task ->
-                            stage.evacuates(node)
-                                    || !requirements.get(task.serviceId()).permits(candidate))
+                    .filter(task -> {
+                        Requirements own = requirements.get(task.serviceId());
+                        return own != null && (stage.evacuates(node) || !own.permits(candidate));
+                    })
                     .sorted(Comparator.comparingLong(Task::slot))
                     .forEach(leaving::add);
         }
