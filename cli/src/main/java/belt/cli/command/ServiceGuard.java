@@ -37,21 +37,28 @@ public final class ServiceGuard {
 
     private final Call call;
     private final Proposal.Intent intent;
+    private final boolean rollsBack;
     private final Set<String> accepted = new TreeSet<>();
     private Relocation relocation = Relocation.NONE;
 
-    private ServiceGuard(Call call, Proposal.Intent intent) {
+    private ServiceGuard(Call call, Proposal.Intent intent, boolean rollsBack) {
         this.call = call;
+        this.rollsBack = rollsBack;
         this.intent = intent;
     }
 
     public static ServiceGuard forChange(Call call) {
-        return new ServiceGuard(call, Proposal.Intent.CHANGE);
+        return new ServiceGuard(call, Proposal.Intent.CHANGE, false);
     }
 
-    /// For a return to an earlier state.
-    public static ServiceGuard forRevert(Call call) {
-        return new ServiceGuard(call, Proposal.Intent.REVERT);
+    /// For a return to the previous spec that the leader has stored.
+    public static ServiceGuard forRollback(Call call) {
+        return new ServiceGuard(call, Proposal.Intent.REVERT, true);
+    }
+
+    /// For a return to a state from the history.
+    public static ServiceGuard forUndo(Call call) {
+        return new ServiceGuard(call, Proposal.Intent.REVERT, false);
     }
 
     public void confirm(
@@ -81,6 +88,8 @@ public final class ServiceGuard {
             }
             if (change.current() == null) {
                 forecast.addService(next);
+            } else if (rollsBack) {
+                forecast.rollBack(next);
             } else {
                 forecast.changeService(next);
             }

@@ -2,6 +2,7 @@ package belt.client;
 
 import belt.core.BeltException;
 import belt.core.json.JsonObject;
+import belt.model.preview.Finding;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -55,7 +56,7 @@ final class ApiFailure {
                             : new BeltException.NotFound(ClientProblem.NOT_FOUND, said);
             case 409 ->
                     new BeltException.Conflict(
-                            said.contains(OUT_OF_SEQUENCE)
+                            said.contains(OUT_OF_SEQUENCE) || said.contains(Finding.AROSE)
                                     ? ClientProblem.CONFLICT
                                     : ClientProblem.EXISTS,
                             said);

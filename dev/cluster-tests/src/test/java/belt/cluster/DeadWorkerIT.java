@@ -72,14 +72,6 @@ class DeadWorkerIT {
 
     private void operate() throws InterruptedException {
         keepingTasks("up", () -> skipsTheDeadWorker("up -y"));
-        step(
-                "deployment",
-                () -> {
-                    List<String> old = tasks();
-                    describe(7, "two");
-                    skipsTheDeadWorker("up -y");
-                    assertThat(tasks()).hasSize(6).doesNotContainAnyElementsOf(old);
-                });
         keepingTasks(
                 "doctor",
                 () ->
@@ -98,6 +90,14 @@ class DeadWorkerIT {
                 () -> {
                     belt(0, "manager upgrade -y");
                     assertThat(upgraded()).isEqualTo(3);
+                });
+        step(
+                "deployment",
+                () -> {
+                    List<String> old = tasks();
+                    describe(7, "two");
+                    skipsTheDeadWorker("up -y");
+                    assertThat(tasks()).hasSize(6).doesNotContainAnyElementsOf(old);
                 });
         keepingTasks("upgrade to a daemon that cannot start", this::upgradeToABrokenDaemon);
         keepingTasks(

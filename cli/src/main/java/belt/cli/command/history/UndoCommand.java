@@ -67,7 +67,7 @@ final class UndoCommand implements Command {
         }
         PlannedChange plan = undo.plan(client);
         undoGuard.check(number != 0);
-        var guard = ServiceGuard.forRevert(call);
+        var guard = ServiceGuard.forUndo(call);
         return Execution.of(call, plan)
                 .binding(undo.entry().number())
                 .showing(call.out()::applied)

@@ -104,7 +104,7 @@ final class OpCancel implements Command {
 
     private static ServiceGuard confirmRollback(
             Call call, ClusterClient client, ServiceSummary service) throws InterruptedException {
-        var guard = ServiceGuard.forRevert(call);
+        var guard = ServiceGuard.forRollback(call);
         ServiceSpec previous = service.previousSpec().orElse(null);
         if (previous != null) { // otherwise the leader refuses
             guard.confirm(client, service.spec(), previous.restoredOver(service.spec()));

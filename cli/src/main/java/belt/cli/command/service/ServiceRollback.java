@@ -52,7 +52,7 @@ final class ServiceRollback implements Command {
         }
         ServiceSpec restored = seen.previousSpec().orElseThrow().restoredOver(seen.spec());
         boolean inProject = seen.spec().dialect() == Dialect.COMPOSE;
-        return new ServiceChange(call, client, seen, restored, ServiceGuard.forRevert(call))
+        return new ServiceChange(call, client, seen, restored, ServiceGuard.forRollback(call))
                 .run(
                         detach,
                         () -> {

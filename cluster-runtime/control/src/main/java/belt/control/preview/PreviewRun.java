@@ -144,12 +144,17 @@ final class PreviewRun {
 
     private void putService(Step.PutService step) {
         ServiceSpec spec = step.spec();
-        Service before = step.creates() ? null : view.serviceByName(spec.name()).orElse(null);
+        Service before =
+                step.write() == Proposal.Write.CREATE
+                        ? null
+                        : view.serviceByName(spec.name()).orElse(null);
         judge(before, spec);
         if (proposal.intent() == Proposal.Intent.PLACEMENT) {
             storeUnchecked(before, withNetworkIds(spec));
         } else if (before == null) {
             var _ = copy.services().create(spec);
+        } else if (step.write() == Proposal.Write.ROLLBACK) {
+            copy.services().rollback(before.id(), before.meta().version());
         } else {
             copy.services().update(before.id(), before.meta().version(), spec);
         }

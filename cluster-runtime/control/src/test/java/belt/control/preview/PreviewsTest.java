@@ -10,6 +10,7 @@ import belt.core.StackLabel;
 import belt.model.Availability;
 import belt.model.Dialect;
 import belt.model.LocalVolume;
+import belt.model.Membership;
 import belt.model.Mount;
 import belt.model.NodeId;
 import belt.model.NodeVolumes;
@@ -169,7 +170,7 @@ class PreviewsTest {
 
         Preview preview =
                 preview(
-                        new Step.PutService(database(), false),
+                        new Step.PutService(database(), Proposal.Write.UPDATE),
                         new Step.Evacuate(from, Fate.DRAINED));
 
         assertThat(preview.stranded())
@@ -249,6 +250,17 @@ class PreviewsTest {
         cluster.stopLeading();
 
         assertThat(preview(new Step.Evacuate(from, Fate.DRAINED))).isEqualTo(Preview.NONE);
+    }
+
+    @Test
+    void aNodeThatAwaitsApprovalTakesNoTasks() throws InterruptedException {
+        start(1000);
+        create(Specs.replicated("app", 1));
+        cluster.propose(
+                new Action.PutNode(Specs.node("pending").withMembership(Membership.PENDING), 0));
+
+        assertThat(preview(new Step.Evacuate(nodes.getFirst(), Fate.DRAINED)).stranded())
+                .hasSize(1);
     }
 
     @Test

@@ -81,7 +81,7 @@ class ConsentTest {
     private List<Finding> preview(ServiceSpec wanted) {
         var proposal =
                 new Proposal(
-                        List.of(new Proposal.Step.PutService(wanted, false)),
+                        List.of(new Proposal.Step.PutService(wanted, Proposal.Write.UPDATE)),
                         false,
                         false,
                         Proposal.Intent.CHANGE);

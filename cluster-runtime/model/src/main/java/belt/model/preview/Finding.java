@@ -7,6 +7,9 @@ public record Finding(Kind kind, String text) {
     /// The request header with the risks that the operator has accepted, separated by commas. With it, a change that has another risk is refused.
     public static final String HEADER = "X-Belt-Accept-Risk";
 
+    /// Marks the refusal of such a change.
+    public static final String AROSE = "arose after the command had checked the change";
+
     /// Stored by position: add new kinds at the end.
     public enum Kind {
         WARNING(""),

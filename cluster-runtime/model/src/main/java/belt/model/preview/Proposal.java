@@ -31,10 +31,7 @@ public record Proposal(
     }
 
     public sealed interface Step {
-        /// Replaces the spec of the service of this name, or creates it.
-        ///
-        /// @param creates whether the name must be free
-        record PutService(ServiceSpec spec, boolean creates) implements Step {}
+        record PutService(ServiceSpec spec, Write write) implements Step {}
 
         record RemoveService(String name) implements Step {}
 
@@ -57,6 +54,15 @@ public record Proposal(
 
         /// The tasks move for the steps so far, before the next ones are made.
         record Settle() implements Step {}
+    }
+
+    /// The request that stores a spec.
+    public enum Write {
+        /// Replaces the spec of the service of this name, or creates it if there is none.
+        UPDATE,
+        CREATE,
+        /// The spec is the service's previous one. Unlike an update, this releases no claims.
+        ROLLBACK
     }
 
     /// What becomes of an evacuated node.

@@ -135,18 +135,23 @@ public final class Forecast {
     public Forecast addService(ServiceSpec spec) {
         boolean judged = intent != Proposal.Intent.PLACEMENT;
         return judged || new ServiceVolumes(spec).keepsData() || HostGroups.appliesTo(spec)
-                ? put(spec, judged)
+                ? put(spec, judged ? Proposal.Write.CREATE : Proposal.Write.UPDATE)
                 : this;
     }
 
     /// The service of this name gets another spec.
     public Forecast changeService(ServiceSpec spec) {
-        return put(spec, false);
+        return put(spec, Proposal.Write.UPDATE);
     }
 
-    private Forecast put(ServiceSpec spec, boolean creates) {
+    /// A service returns to its previous spec, which is this one.
+    public Forecast rollBack(ServiceSpec previous) {
+        return put(previous, Proposal.Write.ROLLBACK);
+    }
+
+    private Forecast put(ServiceSpec spec, Proposal.Write write) {
         changesServices = true;
-        return add(new Step.PutService(spec.withRegistryAuth(null), creates));
+        return add(new Step.PutService(spec.withRegistryAuth(null), write));
     }
 
     /// A service is removed: its tasks need no place.

@@ -2,7 +2,6 @@ package belt.operations.applications.stack;
 
 import belt.client.ClusterClient;
 import belt.core.BeltException;
-import belt.model.DataChange;
 import belt.model.Mount;
 import belt.model.ServiceSpec;
 import belt.model.ServiceVolumes;
@@ -192,12 +191,6 @@ public record ClaimPlan(
                             .toList();
             exclusive.forEach(mount -> checks.requireNoPredecessor(service, mount, undefined));
             checks.requireSingleWriter(service, request, claimed);
-            if (request.origin() == ClaimRequest.Origin.COMMAND) {
-                state.findService(service.service()).stream()
-                        .flatMap(live -> DataChange.between(live.spec(), service.spec()).stream())
-                        .filter(change -> state.isClaimed(change.before().source()))
-                        .forEach(change -> notices.add(change.text()));
-            }
             if (!exclusive.isEmpty() && startsFirst(service)) {
                 String volume = exclusive.getFirst().volume();
                 steps.add(new ClaimStep.StopFirst(service.service(), volume));

@@ -20,8 +20,8 @@ final class Consent {
                 if (each.kind() != Finding.Kind.WARNING && !risks.contains(each.kind().risk())) {
                     throw new ApiError(
                             409,
-                            "the risk %s arose after the command had checked the change: %s; run it again"
-                                    .formatted(each.kind().risk(), each.text()));
+                            "the risk %s %s: %s"
+                                    .formatted(each.kind().risk(), Finding.AROSE, each.text()));
                 }
             }
             return List.of();
