@@ -188,16 +188,18 @@ class RightsTest {
                 .filteredOn(route -> !route.method().matches("GET|HEAD"))
                 // Networks, tasks, images, binds, claims, logins and failure reports belong to
                 // deployments. Resources are checked by kind, and relayed requests by the node that
-                // receives them.
+                // receives them. A preview changes nothing.
                 .filteredOn(route ->
                         route.pattern()
                                 .matches(
-                                        "/(swarm|nodes|belt/v1/(?!net|tasks|images|binds|claims|history/failures|resources|relay|services/.*/(login|prefetch))).*"))
+                                        "/(swarm|nodes|belt/v1/(?!net|tasks|images|binds|claims|history/failures|resources|relay|preview|services/.*/(login|prefetch))).*"))
                 .hasSizeGreaterThan(10)
                 .allMatch(route -> route.needed() == Permission.ADMIN);
         assertThat(api.routes())
-                .filteredOn(route -> !route.method().matches("GET|HEAD"))
-                .noneMatch(route -> route.needed() == Permission.READ);
+                .filteredOn(route ->
+                        !route.method().matches("GET|HEAD") && route.needed() == Permission.READ)
+                .extracting(route -> route.pattern())
+                .containsExactly("/belt/v1/preview");
     }
 
     @Test
