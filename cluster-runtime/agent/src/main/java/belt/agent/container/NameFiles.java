@@ -5,6 +5,7 @@ import belt.agent.task.ResolvConf;
 import belt.agent.task.TaskTemplate;
 import belt.agent.task.TaskWork;
 import belt.core.BeltException;
+import belt.core.FileFailure;
 import belt.engine.EngineNetworks;
 import belt.model.ContainerSpec;
 import belt.model.Mount;
@@ -75,7 +76,7 @@ record NameFiles(Path directory, TaskId task) {
         } catch (IOException e) {
             throw new BeltException.OperationFailed(
                     AgentProblem.NO_NETWORK,
-                    "cannot write " + file(name) + ": " + e.getMessage(),
+                    "cannot write " + file(name) + ": " + FileFailure.reason(e),
                     e);
         }
     }
