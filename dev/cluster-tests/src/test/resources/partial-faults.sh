@@ -52,6 +52,17 @@ table inet fault {
 EOF
 }
 
+drop_vxlan() {
+    nft -f - <<EOF
+table inet fault {
+    chain in {
+        type filter hook input priority 0;
+        udp dport 4789 drop
+    }
+}
+EOF
+}
+
 count_knocks() {
     nft -f - <<EOF
 table inet knocks {

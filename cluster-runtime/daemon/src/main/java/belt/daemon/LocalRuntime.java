@@ -168,7 +168,7 @@ final class LocalRuntime implements NodeHost {
             checks.addEngine(engine.checks());
         }
         if (networks != null) {
-            checks.addNetworks(networks::trouble, networks::answeringPeers);
+            checks.addNetworks(networks::trouble, networks::answeringPeers, networks::cutOffPeers);
         }
     }
 

@@ -24,7 +24,7 @@ public record NodeCondition(Kind kind, String cause, Instant since) {
                 "cannot apply its network state",
                 Bars.TASKS_AND_TRAFFIC,
                 "belt repair --restart %s"),
-        CONNECTIONS("cannot open connections", Bars.TASKS_AND_TRAFFIC, "belt ssh %s ss -s"),
+        CONNECTIONS("cannot open connections", Bars.TASKS_AND_TRAFFIC, "belt doctor"),
         NAMES("cannot resolve names", Bars.TASKS, "belt ssh %s cat /etc/resolv.conf"),
         LOOP("has a part of beltd that makes no progress", Bars.TASKS, "belt repair --restart %s"),
         RAFT_LOG("cannot write its Raft log", Bars.NOTHING, "belt node replace %s"),

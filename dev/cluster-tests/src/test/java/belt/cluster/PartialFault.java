@@ -51,6 +51,12 @@ record PartialFault(String name, String inject, String repair, String kinds, boo
                             "echo >/proc/sys/net/ipv4/ip_local_reserved_ports",
                             "connections"),
                     DROPPED_CONNECTIONS,
+                    new PartialFault(
+                            "dropped VXLAN",
+                            "drop_vxlan",
+                            "nft delete table inet fault",
+                            "connections",
+                            true), // until they notice, others send requests there
                     descriptors("beltd", "connections|storage|engine|network-state"),
                     descriptors("dockerd", "engine|task-start"),
                     new PartialFault(

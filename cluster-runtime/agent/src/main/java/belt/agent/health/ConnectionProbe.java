@@ -33,6 +33,20 @@ final class ConnectionProbe implements WorkCheck.Probe {
     @FunctionalInterface
     interface Opener {
         void open(InetSocketAddress target) throws IOException;
+
+        /// A refusal counts as a response: a node listens for images only while it holds some.
+        ///
+        /// @return the failure if there is no response
+        default Optional<String> knock(InetSocketAddress target) {
+            try {
+                open(target);
+                return Optional.empty();
+            } catch (ConnectException _) {
+                return Optional.empty();
+            } catch (IOException e) {
+                return Optional.of(describe(target, e));
+            }
+        }
     }
 
     private final Supplier<List<InetSocketAddress>> managers;
@@ -62,7 +76,7 @@ final class ConnectionProbe implements WorkCheck.Probe {
         Optional<String> failure = reachOthers();
         failed = failure.isPresent() ? failed + 1 : 0;
         if (failure.isPresent()) {
-            throw new IOException("no other node accepts one, such as " + failure.get());
+            throw new IOException("none reaches another node, such as " + failure.get());
         }
     }
 
@@ -129,17 +143,8 @@ final class ConnectionProbe implements WorkCheck.Probe {
         return any;
     }
 
-    /// A refusal counts as a response: a node listens for images only while it holds some.
     private Optional<String> knock(String peer, int port) {
-        var target = InetSocketAddress.createUnresolved(peer, port);
-        try {
-            opener.open(target);
-            return Optional.empty();
-        } catch (ConnectException _) {
-            return Optional.empty();
-        } catch (IOException e) {
-            return Optional.of(describe(target, e));
-        }
+        return opener.knock(InetSocketAddress.createUnresolved(peer, port));
     }
 
     private static String describe(InetSocketAddress target, IOException failure) {

@@ -103,8 +103,21 @@ public final class WorkChecks implements AutoCloseable {
 
     /// @param trouble why the kernel lacks the node's network state; empty if it has it. Must not block
     /// @param answering the addresses of the nodes whose tasks answer pings
-    public void addNetworks(Supplier<String> trouble, Supplier<Set<String>> answering) {
+    /// @param cutOff see {@link OverlayProbe}
+    public void addNetworks(
+            Supplier<String> trouble,
+            Supplier<Set<String>> answering,
+            Supplier<Set<String>> cutOff) {
         peers = answering;
+        var overlay = new OverlayProbe(cutOff, ConnectionProbe::open);
+        add(
+                new WorkCheck(
+                        Kind.CONNECTIONS,
+                        "reaching the tasks of other nodes",
+                        OFTEN,
+                        overlay::isDoubted,
+                        () -> 0,
+                        overlay));
         addOutcome(Kind.NETWORK_STATE, "programming the kernel", trouble, () -> 0);
         add(
                 WorkCheck.periodic(

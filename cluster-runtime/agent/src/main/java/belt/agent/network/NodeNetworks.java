@@ -481,6 +481,11 @@ public final class NodeNetworks implements ContainerNetworks, StandaloneNetworks
         return peers.answering();
     }
 
+    /// See {@link PeerWatch#cutOff}.
+    public Set<String> cutOffPeers() {
+        return peers.cutOff();
+    }
+
     /// This node's answers to `belt doctor`.
     public NodeDiagnosis diagnosis() {
         return diagnosis;

@@ -51,6 +51,7 @@ public final class PeerWatch implements AutoCloseable {
     private Set<String> networks = Set.of();
     private Set<Peer> reported = Set.of();
     private volatile Set<String> answering = Set.of();
+    private volatile Set<String> cutOff = Set.of();
 
     /// @param peers is asked after {@link #changed}, at most once a second
     /// @param listener gets all silent peers whenever they change
@@ -78,6 +79,11 @@ public final class PeerWatch implements AutoCloseable {
     /// The addresses of the nodes whose tasks answered a few seconds ago.
     public Set<String> answering() {
         return answering;
+    }
+
+    /// The addresses of the nodes whose tasks have gone silent on overlay networks, if no task answers there; otherwise empty.
+    public Set<String> cutOff() {
+        return cutOff;
     }
 
     private void run() {
@@ -118,8 +124,20 @@ public final class PeerWatch implements AutoCloseable {
         }
         report(detector.silent());
         if (number % (4 * FailureDetector.PERIOD_ROUNDS) == 0) {
-            answering = onlyIn(detector.answering(), Set.of());
+            Set<Peer> heard = detector.answering();
+            answering = onlyIn(heard, Set.of());
+            cutOff =
+                    heard.stream().anyMatch(PeerWatch::isOnOverlay)
+                            ? Set.of()
+                            : reported.stream()
+                                    .filter(PeerWatch::isOnOverlay)
+                                    .map(Peer::host)
+                                    .collect(Collectors.toSet());
         }
+    }
+
+    private static boolean isOnOverlay(Peer peer) {
+        return !peer.network().equals(Peer.DIRECT);
     }
 
     private void follow() throws InterruptedException {

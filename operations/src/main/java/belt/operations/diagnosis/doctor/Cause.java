@@ -146,7 +146,10 @@ public enum Cause implements ProblemCode {
     TASK_START_FAILS("task-start-fails", "tasks do not start", Kind.TASK_START),
     NETWORK_STATE_STALE(
             "network-state-stale", "changes to the networks are not applied", Kind.NETWORK_STATE),
-    CONNECTIONS_FAIL("connections-fail", "no connection can be opened", Kind.CONNECTIONS),
+    CONNECTIONS_FAIL(
+            "connections-fail",
+            "connections to other nodes or their tasks fail",
+            "belt ssh NODE ss -s"),
     RESOLVER_FAILS("resolver-fails", "names outside the cluster do not resolve", Kind.NAMES),
     LOOP_STALLED("loop-stalled", "a part of beltd makes no progress", Kind.LOOP),
     RAFT_LOG_STALLED(
