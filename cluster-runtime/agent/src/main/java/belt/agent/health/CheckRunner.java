@@ -110,6 +110,16 @@ final class CheckRunner {
         }
     }
 
+    /// Whether no probe runs, and none has failed.
+    boolean isResting() {
+        return attempt == null && failures == 0 && !reported;
+    }
+
+    /// Lets time pass without ticks while it {@link #isResting rests}.
+    void rest(Duration time) {
+        idle = idle.plus(time);
+    }
+
     /// Whether time counts toward a condition: probes fail, or one has outlasted a tick.
     boolean isCounting() {
         return failures > 0 || (attempt != null && !attempt.age.isZero());

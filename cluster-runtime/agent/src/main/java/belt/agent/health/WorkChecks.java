@@ -186,17 +186,26 @@ public final class WorkChecks implements AutoCloseable {
 
     private void run() {
         while (true) {
+            // Waking up every second would cost more than the probes.
+            Duration rest =
+                    runners.stream().allMatch(CheckRunner::isResting)
+                            ? OFTEN.minus(CheckRunner.TICK)
+                            : Duration.ZERO;
             long before = System.nanoTime();
             try {
-                if (awaitTick()) {
+                if (awaitTick(rest)) {
                     return;
                 }
             } catch (InterruptedException _) {
                 return;
             }
-            Duration delay = Duration.ofNanos(System.nanoTime() - before).minus(CheckRunner.TICK);
+            Duration delay =
+                    Duration.ofNanos(System.nanoTime() - before)
+                            .minus(CheckRunner.TICK)
+                            .minus(rest);
             for (CheckRunner runner : runners) {
                 try {
+                    runner.rest(rest);
                     runner.tick(delay);
                 } catch (RuntimeException | OutOfMemoryError e) { // the other checks continue
                     LOG.warn("a check of this node failed", e);
@@ -208,14 +217,15 @@ public final class WorkChecks implements AutoCloseable {
     /// A tick that ends when a CPU quota is renewed is on time, and so are all after it. Short naps meet the time between two renewals.
     ///
     /// @return whether the checks were closed
-    private boolean awaitTick() throws InterruptedException {
+    private boolean awaitTick(Duration rest) throws InterruptedException {
         int naps = runners.stream().anyMatch(CheckRunner::isCounting) ? NAPS : 0;
         for (int i = 0; i < naps; i++) {
             if (closed.await(NAP_MILLIS, TimeUnit.MILLISECONDS)) {
                 return true;
             }
         }
-        return closed.await(CheckRunner.TICK.toMillis() - naps * NAP_MILLIS, TimeUnit.MILLISECONDS);
+        return closed.await(
+                CheckRunner.TICK.plus(rest).toMillis() - naps * NAP_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     @Override

@@ -72,6 +72,17 @@ class CheckRunnerTest {
     }
 
     @Test
+    void aRestCountsTowardTheNextProbeAndEndsWithAFailure() {
+        error = "Read-only file system";
+        assertThat(runner.isResting()).isTrue();
+        runner.rest(INTERVAL);
+
+        assertThat(after(2)).isEmpty();
+        assertThat(probes).isOne();
+        assertThat(runner.isResting()).isFalse();
+    }
+
+    @Test
     void failuresThatPassAreNotReported() {
         for (int i = 0; i < 10; i++) {
             error = "restarting";
