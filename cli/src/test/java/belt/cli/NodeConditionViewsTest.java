@@ -96,10 +96,13 @@ class NodeConditionViewsTest {
         List.of(Kind.values()).forEach(kind -> conditions("node4").report(kind, SOURCE, "as seen"));
         String found = output(Exit.FAILED, "doctor node4");
         for (Kind kind : Kind.values()) {
+            // The other views send the operator to doctor, which finds firewall rules.
+            String command =
+                    kind == Kind.CONNECTIONS ? "belt ssh node4 ss -s" : kind.command("node4");
             assertThat(found)
                     .contains(
                             "node4 " + kind.summary() + ": as seen",
-                            "fix: " + kind.command("node4") + "  [" + Cause.of(kind).id());
+                            "fix: " + command + "  [" + Cause.of(kind).id());
         }
     }
 
