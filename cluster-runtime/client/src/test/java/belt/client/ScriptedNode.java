@@ -130,6 +130,9 @@ final class ScriptedNode implements AutoCloseable {
 
     private void serve(Socket socket) {
         try (socket) {
+            // Closing then waits for the client's kernel, which a busy machine reaches late even
+            // over loopback.
+            socket.setSoLinger(true, 10);
             var in = new BufferedInputStream(socket.getInputStream());
             for (String head = head(in); !head.isEmpty(); head = head(in)) {
                 var length = LENGTH.matcher(head);
