@@ -51,27 +51,13 @@ public final class ServiceRisks {
     /// As in Docker, a service outside a Compose project gets other volumes without a question.
     private static Optional<Finding> findDataChange(
             View view, ServiceSpec current, ServiceSpec wanted) {
-        List<DataChange> changes =
-                DataChange.between(current, wanted).stream()
-                        .filter(change ->
-                                !change.before().local() || hasData(view, change.before().source()))
-                        .toList();
-        boolean asks =
-                current.dialect() == Dialect.COMPOSE
-                        && !changes.stream()
-                                .allMatch(change -> isUnwritten(view, change.before().source()));
-        return changes.stream()
+        Kind kind = current.dialect() == Dialect.COMPOSE ? Kind.DATA_LOSS : Kind.WARNING;
+        return DataChange.between(current, wanted).stream()
+                .filter(change ->
+                        !change.before().local() || hasData(view, change.before().source()))
                 .map(DataChange::text)
                 .reduce((first, second) -> first + "; " + second)
-                .map(text -> new Finding(asks ? Kind.DATA_LOSS : Kind.WARNING, text));
-    }
-
-    /// Whether the volume of a bind mount held only the project's files when its node last reported it.
-    private static boolean isUnwritten(View view, String volume) {
-        return view.claim(volume)
-                .map(claim -> view.copies(volume).get(claim.node()))
-                .filter(LocalVolume::hasOnlyShippedFiles)
-                .isPresent();
+                .map(text -> new Finding(kind, text));
     }
 
     /// Reports lag behind containers, so a claimed volume always counts.
