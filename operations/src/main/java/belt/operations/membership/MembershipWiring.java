@@ -5,6 +5,7 @@ import belt.client.NodeSummary;
 import belt.operations.Progress;
 import belt.operations.access.AccessWiring;
 import belt.operations.access.api.Apis;
+import belt.operations.access.api.LeaderOperations;
 import belt.operations.access.api.Managers;
 import belt.operations.applications.ApplicationsWiring;
 import belt.operations.data.DataWiring;
@@ -69,6 +70,7 @@ import belt.operations.workspace.invocation.Invocation;
 import belt.operations.workspace.plan.Exclusive;
 import belt.operations.workspace.state.ClusterState;
 import belt.provision.neighbour.SiteCarriers;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
@@ -452,6 +454,11 @@ public final class MembershipWiring {
                 applications.deployer(),
                 context.environment().clock(),
                 context.out());
+    }
+
+    public List<LeaderOperations> leaderOperations() {
+        var kinds = new ArrayList<LeaderOperations>();
+        return kinds;
     }
 
     public OpenCreates openCreates() {

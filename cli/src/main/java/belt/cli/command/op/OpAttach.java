@@ -16,6 +16,7 @@ import belt.model.state.OperationRecord.State;
 import belt.operations.Progress;
 import belt.operations.access.AccessWiring;
 import belt.operations.access.api.Apis;
+import belt.operations.access.api.LeaderOperations;
 import belt.operations.applications.ApplicationsWiring;
 import belt.operations.membership.MembershipWiring;
 import belt.operations.membership.tracking.ClusterOperation;
@@ -60,6 +61,17 @@ record OpAttach(CommandRunner runner) implements Command {
                         .find(call.argument(0));
         if (create.isPresent()) {
             return resume(call, create.get()); // one that still runs holds the lock
+        }
+        String id = call.argument(0);
+        Optional<LeaderOperations> kind = OpCommands.findKind(call, id);
+        if (kind.isPresent()) {
+            try (Progress progress = call.progress("op");
+                    Interrupts.Scope scope = call.interrupts().watching("belt op attach " + id)) {
+                scope.interruptible(true);
+                kind.get().follow(id, progress);
+            }
+            call.out().result(Result.of("operation", id, State.DONE.word()));
+            return Exit.DONE;
         }
         Apis apis = call.apis();
         var records = new OperationRecords(apis);

@@ -11,6 +11,7 @@ import belt.client.ServiceSummary;
 import belt.core.BeltException;
 import belt.model.ServiceSpec;
 import belt.operations.access.api.Apis;
+import belt.operations.access.api.LeaderOperations;
 import belt.operations.membership.MembershipWiring;
 import belt.operations.membership.tracking.ClusterOperation;
 import belt.operations.membership.tracking.OperationProblem;
@@ -49,6 +50,17 @@ final class OpCancel implements Command {
                             OperationProblem.NOT_CANCELLABLE,
                             "operation " + id + " creates machines: to cancel it, roll it back")
                     .withRemedy("belt rollback " + id);
+        }
+        Optional<LeaderOperations> kind = OpCommands.findKind(call, id);
+        if (kind.isPresent()) {
+            String effect = kind.get().effectOfCancel(id);
+            return Execution.of(call, PlannedChange.update("operation", id, Phrase.note(effect)))
+                    .run(() -> {
+                        call.prompt().confirm("Cancel " + id + " (" + effect + ")?");
+                        kind.get().cancel(id);
+                        call.out().result(Result.of("operation", id, "cancelled"));
+                        call.out().next("belt op attach " + id);
+                    });
         }
         Apis apis = call.apis();
         var records = new OperationRecords(apis);

@@ -7,6 +7,7 @@ import belt.cli.command.Spec;
 import belt.cli.output.View;
 import belt.core.BeltException;
 import belt.core.Durations;
+import belt.operations.access.api.LeaderOperations;
 import belt.operations.membership.MembershipWiring;
 import belt.operations.membership.tracking.ClusterOperation;
 import belt.operations.membership.tracking.OperationRecords;
@@ -44,6 +45,9 @@ final class OpLs implements Command {
                                 .list());
         try {
             all.addAll(new OperationRecords(call.apis()).list(now));
+            for (LeaderOperations kind : OpCommands.ofLeader(call)) {
+                kind.list().stream().map(ClusterOperation::of).forEach(all::add);
+            }
         } catch (BeltException.Unreachable
                 | BeltException.NotFound
                 | BeltException.MissingCredentials e) {

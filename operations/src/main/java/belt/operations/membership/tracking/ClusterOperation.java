@@ -2,6 +2,7 @@ package belt.operations.membership.tracking;
 
 import belt.model.state.OperationRecord;
 import belt.model.state.OperationRecord.State;
+import belt.operations.access.api.LeaderOperations;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
@@ -42,6 +43,17 @@ public record ClusterOperation(
             @Nullable Instant seen,
             String progress) {
         this(id, state, who, command, began, seen, progress, "");
+    }
+
+    public static ClusterOperation of(LeaderOperations.Entry entry) {
+        return new ClusterOperation(
+                entry.id(),
+                entry.state(),
+                entry.who(),
+                entry.command(),
+                entry.began(),
+                null,
+                entry.progress());
     }
 
     static ClusterOperation of(String id, OperationRecord stored) {
