@@ -24,7 +24,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AutoClose;
@@ -359,7 +358,7 @@ class AdoptionTest {
         server.containers = List.of();
         write(PROJECT.replace(", volumes: [\"./uploads:/uploads\"]", ""));
         var open = new OpenAdoption(RandomId.next(), "killed", List.of(), List.of(), false, true);
-        cluster.api().resources().change(OpenAdoption.KIND, "shop", _ -> Optional.of(open));
+        cluster.hosts().nodes().node("node1").store(OpenAdoption.KIND, "shop", open);
         cluster.belt(UP);
         server.containers = old;
 
@@ -377,7 +376,7 @@ class AdoptionTest {
         var open =
                 new OpenAdoption(
                         cluster.node("node1").id(), "killed", List.of(), List.of(), false, true);
-        cluster.api().resources().change(OpenAdoption.KIND, "shop", _ -> Optional.of(open));
+        cluster.hosts().nodes().node("node1").store(OpenAdoption.KIND, "shop", open);
         server.afterPrepare = () -> server.silent = true;
         server.failing = Set.of("stop");
 
@@ -487,18 +486,18 @@ class AdoptionTest {
     @Test
     void doesNotStopTheOnlyContainersAfterOutsideChanges() throws IOException {
         write(PROJECT);
-        server.afterPrepare = () -> cluster.api().resources().remove(OpenAdoption.KIND, "shop");
-        assertThat(cluster.belt(6, UP).err).contains("another command");
-        assertThat(server.calls).isEmpty();
+        server.afterPrepare = () -> cluster.belt("op cancel deployment/shop");
+        assertThat(cluster.belt(6, UP).err).contains("was canceled by");
+        assertThat(server.calls).containsExactly("undo 0");
 
         server.afterPrepare = () -> {};
-        cluster.api().volumes().claims().forEach(cluster.api().volumes()::removeClaim);
+        assertThat(cluster.api().volumes().claims()).isEmpty();
         cluster.belt(UP);
         server.calls.clear();
         var open =
                 new OpenAdoption(
                         cluster.node("node1").id(), "killed", List.of(), List.of(), false, true);
-        cluster.api().resources().change(OpenAdoption.KIND, "shop", _ -> Optional.of(open));
+        cluster.hosts().nodes().node("node1").store(OpenAdoption.KIND, "shop", open);
         assertThat(cluster.belt(10, "compose down").err).contains("were removed");
         assertThat(server.calls).isEmpty();
     }

@@ -15,7 +15,6 @@ import belt.store.Action;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -175,7 +174,7 @@ class SilentNodeTest {
         var open =
                 new OpenAdoption(
                         cluster.node("node2").id(), "killed", List.of(), List.of(), false, true);
-        cluster.api().resources().change(OpenAdoption.KIND, "shop", _ -> Optional.of(open));
+        cluster.hosts().nodes().node("node1").store(OpenAdoption.KIND, "shop", open);
         return open;
     }
 

@@ -1,8 +1,10 @@
 package belt.cli.fake;
 
+import belt.core.codec.RecordCodec;
 import belt.core.json.JsonObject;
 import belt.model.ContainerFeatures;
 import belt.model.MinimumVersion;
+import belt.model.deploy.Report;
 import belt.model.state.OperationRecord;
 import belt.pki.OperatorCa;
 import com.sun.net.httpserver.HttpExchange;
@@ -355,7 +357,17 @@ public final class CannedApi implements AutoCloseable {
             return;
         }
         exchange.getRequestBody().readAllBytes();
-        if (path.startsWith("/belt/v1/mirror")) { // commands then use the local directory alone
+        if (method.equals("GET")
+                && (path.startsWith("/belt/v1/deployments/") || path.equals("/belt/v1/waits"))) {
+            byte[] report =
+                    RecordCodec.of(Report.class)
+                            .encode(new Report(Report.Stage.SUCCEEDED, true, List.of(), null));
+            reply(
+                    exchange,
+                    200,
+                    "[{\"Payload\":\"" + Base64.getEncoder().encodeToString(report) + "\"}]");
+        } else if (path.startsWith(
+                "/belt/v1/mirror")) { // commands then use the local directory alone
             reply(exchange, 404, "{\"message\":\"page not found\"}");
         } else if (path.equals("/belt/v1/preview")) {
             reply(exchange, 200, "{}");

@@ -99,6 +99,7 @@ public final class MessageCodec {
                     entry(65, SessionMessage.Warnings.class),
                     entry(90, SessionMessage.Query.class),
                     entry(91, SessionMessage.QueryReply.class),
+                    entry(114, SessionMessage.Adopt.class),
                     entry(66, NetworkMessage.Subscribe.class),
                     entry(67, NetworkMessage.Subscribed.class),
                     entry(68, SessionMessage.Conditions.class));

@@ -9,6 +9,7 @@ import belt.model.NodeCondition;
 import belt.model.NodeDescription;
 import belt.model.NodeId;
 import belt.model.Role;
+import belt.model.deploy.AdoptionOrder;
 import belt.model.health.NodeWarning;
 import java.time.Duration;
 import java.time.Instant;
@@ -185,4 +186,7 @@ public sealed interface SessionMessage extends Message {
 
     /// ↑ The response to a {@link Query}.
     record QueryReply(long number, int status, String body) implements SessionMessage {}
+
+    /// ↓ A part of the adoption of a Compose project. The node answers with a {@link QueryReply} when it has finished.
+    record Adopt(long number, String project, AdoptionOrder order) implements SessionMessage {}
 }

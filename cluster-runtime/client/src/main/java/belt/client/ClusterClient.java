@@ -4,7 +4,6 @@ import belt.client.link.Link;
 import belt.client.link.Patience;
 import belt.client.link.Route;
 import belt.core.BeltException;
-import belt.model.Deployment;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Set;
@@ -66,11 +65,6 @@ public final class ClusterClient implements AutoCloseable {
     /// @param manager finds the one that gets the requests about the cluster then; if that one refuses too, its own fallback is used
     public ClusterClient orElse(Supplier<ClusterClient> manager) {
         return new ClusterClient(api.orElse(() -> manager.get().api));
-    }
-
-    /// This client with its connections. The history records its changes as parts of a deployment.
-    public ClusterClient within(Deployment deployment) {
-        return new ClusterClient(api.within(deployment));
     }
 
     /// The same connections. The leader refuses a change of a service that has other risks than these.
@@ -198,6 +192,10 @@ public final class ClusterClient implements AutoCloseable {
 
     public ServiceClient services() {
         return new ServiceClient(api);
+    }
+
+    public DeploymentClient deployments() {
+        return new DeploymentClient(api);
     }
 
     public TaskClient tasks() {

@@ -184,4 +184,11 @@ public record ServiceSummary(
     public boolean hasCounts() {
         return document.has("ServiceStatus");
     }
+
+    /// Whether an update or a rollback is in progress.
+    public boolean isUpdating() {
+        return updateStatus()
+                .filter(status -> !status.isPaused() && !status.isCompleted())
+                .isPresent();
+    }
 }

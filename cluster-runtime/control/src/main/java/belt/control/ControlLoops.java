@@ -113,7 +113,9 @@ public final class ControlLoops implements AutoCloseable {
     }
 
     /// Starts the loops. Each reads the store first.
-    public void start() {
+    ///
+    /// @param more loops that need the nodes' sessions
+    public void start(LoopDriver... more) {
         var drivers = new ArrayList<>(drivers(store, proposer, clock, moves, images, placements));
         drivers.add(
                 driver(
@@ -121,6 +123,7 @@ public final class ControlLoops implements AutoCloseable {
                         proposer,
                         clock,
                         outbox -> new Autoscaler(outbox, clock, surveys, scalingStates)));
+        drivers.addAll(List.of(more));
         progress = drivers.stream().map(LoopDriver::progress).toList();
         for (LoopDriver driver : drivers) {
             var thread = new LoopThread(driver.name(), driver);

@@ -41,6 +41,7 @@ import belt.model.backup.BackupEvent;
 import belt.model.backup.BackupScope;
 import belt.model.backup.BackupStatus;
 import belt.model.backup.VolumeSnapshot;
+import belt.model.deploy.DeploymentRequest;
 import belt.model.setting.BackupSettings;
 import belt.model.setting.Claims;
 import belt.model.setting.RecoveryPolicy;
@@ -409,5 +410,9 @@ public final class Specs {
     public static Node withContainerFeatures(Node node) {
         return withFeatures(
                 node, List.of(), ContainerFeatures.CURRENT.supported().toArray(String[]::new));
+    }
+
+    public static Node withDeployments(Node node) {
+        return withFeatures(node, List.of(), NodeDescription.NETWORKS, DeploymentRequest.FEATURE);
     }
 }

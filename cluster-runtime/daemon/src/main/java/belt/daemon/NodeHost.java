@@ -5,7 +5,6 @@ import belt.daemon.config.OwnAddresses;
 import belt.daemon.membership.ClusterNode;
 import belt.daemon.membership.NodeRuntime;
 import belt.engine.ContainerTrial;
-import belt.http.swarm.adoption.AdoptionApi;
 import belt.http.swarm.network.ClusterNetworks;
 import belt.overlay.diagnosis.NodeDiagnosis;
 import belt.pki.tls.CurrentIdentity;
@@ -54,11 +53,6 @@ public interface NodeHost extends NodeRuntime, AutoCloseable {
     /// Lets go of the machine; its tasks keep running.
     @Override
     void close();
-
-    /// Empty on a node without an engine.
-    default Optional<AdoptionApi.Adoptions> adoptions() {
-        return Optional.empty();
-    }
 
     /// Empty on a node without an engine.
     default Optional<ContainerTrial> containerTrial() {

@@ -1,6 +1,7 @@
 package belt.model;
 
 import belt.core.BeltException;
+import belt.model.deploy.DeploymentRequest;
 import belt.model.image.FileIndex;
 import belt.model.setting.RunState;
 import java.lang.reflect.RecordComponent;
@@ -33,7 +34,9 @@ public final class ContainerFeatures {
         List<String> ofSpecs =
                 withOptions(
                         components.stream(), Stream.of(TaskOption.values()).map(TaskOption::word));
-        return Stream.concat(ofSpecs.stream(), Stream.of(RunState.FEATURE, FileIndex.FEATURE))
+        return Stream.concat(
+                        ofSpecs.stream(),
+                        Stream.of(RunState.FEATURE, FileIndex.FEATURE, DeploymentRequest.FEATURE))
                 .toList();
     }
 

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -452,5 +453,39 @@ public record ServiceSpec(
                 && task.networks().stream()
                         .noneMatch(each ->
                                 each.target().equals("host") || each.target().equals("none"));
+    }
+
+    /// This spec as the successor of a service's current one. Autoscaled replicas stay, and the counter that forces new tasks never decreases.
+    /// A stopped service is started, unless this spec is stopped too.
+    public ServiceSpec deployedOver(ServiceSpec live) {
+        RunState state = live.runState();
+        if (runState().isRestartOf(state)) {
+            state = state.restart(null);
+        } else if ((state.stopped() && !stopped()) || runState().isStartOf(state)) {
+            state = state.start();
+        }
+        return keepingScaled(live.replicas())
+                .withRunState(state)
+                .changeTask(own ->
+                        own.withForceUpdate(
+                                Math.max(own.forceUpdate(), live.task().forceUpdate())));
+    }
+
+    /// @param ids gives the ID of a secret or config by its name
+    public ServiceSpec withFileIds(BiFunction<FileKind, String, String> ids) {
+        return changeContainer(container ->
+                container
+                        .secrets(
+                                container().secrets().stream()
+                                        .map(each ->
+                                                each.withId(
+                                                        ids.apply(FileKind.SECRET, each.name())))
+                                        .toList())
+                        .configs(
+                                container().configs().stream()
+                                        .map(each ->
+                                                each.withId(
+                                                        ids.apply(FileKind.CONFIG, each.name())))
+                                        .toList()));
     }
 }

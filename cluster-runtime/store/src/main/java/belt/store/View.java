@@ -9,6 +9,7 @@ import belt.model.LocalVolume;
 import belt.model.Network;
 import belt.model.Node;
 import belt.model.NodeId;
+import belt.model.NodeState;
 import belt.model.PastChange;
 import belt.model.ResourceType;
 import belt.model.Service;
@@ -65,6 +66,16 @@ public interface View {
     Collection<Task> tasksOf(ServiceId service);
 
     Collection<Task> tasksOn(NodeId node);
+
+    /// Whether a task is kept on a node that is down, so that its running state is only the last one reported.
+    default boolean isStranded(Task task) {
+        return task.state() == TaskState.RUNNING
+                && task.desired() == TaskState.RUNNING
+                && Optional.ofNullable(task.nodeId())
+                        .flatMap(this::node)
+                        .filter(node -> node.status().state() == NodeState.DOWN)
+                        .isPresent();
+    }
 
     /// How many tasks are observed in a state. Like the next two, it looks at no task.
     int count(TaskState state);

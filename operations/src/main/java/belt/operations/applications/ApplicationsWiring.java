@@ -3,9 +3,11 @@ package belt.operations.applications;
 import belt.client.ClusterClient;
 import belt.core.Secret;
 import belt.model.ServiceSpec;
+import belt.model.deploy.TimeLimit;
 import belt.operations.access.AccessWiring;
 import belt.operations.applications.adoption.Adopter;
 import belt.operations.applications.deploy.Deployer;
+import belt.operations.applications.deploy.DeploymentOperations;
 import belt.operations.applications.deploy.DeploymentPorts;
 import belt.operations.applications.deploy.DeploymentWait;
 import belt.operations.applications.deploy.PortRules;
@@ -18,6 +20,7 @@ import belt.operations.applications.monitor.MonitorStack;
 import belt.operations.applications.project.DeployedProject;
 import belt.operations.applications.relocation.ClaimReassigner;
 import belt.operations.applications.service.Convergence;
+import belt.operations.applications.service.LeaderReports;
 import belt.operations.applications.service.ServedPorts;
 import belt.operations.applications.stack.ImageLogins;
 import belt.operations.applications.stack.ImagePulls;
@@ -45,11 +48,18 @@ public final class ApplicationsWiring {
 
     public Convergence convergence() {
         return new Convergence(
-                access.apis(),
-                access.polling(),
-                !context.limits().timeoutGiven(),
-                context.environment().clock(),
-                context.out());
+                () ->
+                        new LeaderReports(
+                                access.apis(),
+                                access.polling(),
+                                context.interrupts(),
+                                context.out()),
+                new TimeLimit(context.limits().timeout(), !context.limits().timeoutGiven()));
+    }
+
+    public DeploymentOperations deploymentOperations() {
+        return new DeploymentOperations(
+                access.apis(), access.polling(), convergence(), context.out());
     }
 
     public ClaimReassigner claimReassigner() {
@@ -81,7 +91,7 @@ public final class ApplicationsWiring {
     public Deployer deployer(ImageLogins logins) {
         return new Deployer(
                 recoveryCheck(),
-                access.apis(),
+                deploymentOperations(),
                 context.out(),
                 context.access(),
                 imageBuilds(logins.sendable()),
@@ -90,13 +100,7 @@ public final class ApplicationsWiring {
     }
 
     public Adopter adopter() {
-        return new Adopter(
-                access.apis(),
-                convergence(),
-                this::project,
-                imageDelivery(),
-                context.interrupts(),
-                context.out());
+        return new Adopter(access.apis(), imageDelivery(), context.out());
     }
 
     /// For images that need no credentials.
@@ -136,8 +140,6 @@ public final class ApplicationsWiring {
                 access.apis(),
                 context.out(),
                 context.interrupts(),
-                access.polling(),
-                convergence(),
                 new Images(context.out(), logins, context.environment().clock()),
                 imageDelivery(),
                 imageBuilds(logins.sendable()));

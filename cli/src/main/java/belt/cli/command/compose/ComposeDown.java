@@ -320,6 +320,9 @@ final class ComposeDown implements Command {
                                         "undo the unfinished adoption, and restore the containers of Docker Compose")))
                 .namingCluster()
                 .showing(call.out()::announce)
-                .run(() -> adopter.undo(name));
+                .run(() ->
+                        new ApplicationsWiring(call.invocation())
+                                .deployer()
+                                .deploy(adopter.undoing(name)));
     }
 }

@@ -111,11 +111,15 @@ final class ComposeUp implements Command {
                     .withRemedy("belt compose build");
         }
         Instant start = call.io().clock().instant();
-        DeployRun deployment = DeployRun.of(call, planned.application(), plan);
+        DeployRun deployment =
+                DeployRun.of(call, planned.application(), plan)
+                        .awaiting(
+                                services,
+                                call.has(wait)
+                                        ? DeploymentWait.Until.HEALTHY
+                                        : DeploymentWait.Until.STARTED);
         return deployment.run(() -> {
-            deployment.finish(
-                    services,
-                    call.has(wait) ? DeploymentWait.Until.HEALTHY : DeploymentWait.Until.STARTED);
+            deployment.finish();
             if (!detached) {
                 return foreground.run(call, project, named, start);
             }

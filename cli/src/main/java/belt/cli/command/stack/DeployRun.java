@@ -6,7 +6,9 @@ import belt.cli.command.LockedRun;
 import belt.cli.command.PlanReview;
 import belt.cli.command.RelocationGuard;
 import belt.cli.command.service.RouteReport;
+import belt.cli.term.Interrupts;
 import belt.core.BeltException;
+import belt.model.deploy.Expectation;
 import belt.operations.Progress;
 import belt.operations.applications.ApplicationsWiring;
 import belt.operations.applications.adoption.Adoption;
@@ -14,6 +16,7 @@ import belt.operations.applications.deploy.Application;
 import belt.operations.applications.deploy.Deployment;
 import belt.operations.applications.deploy.DeploymentPorts;
 import belt.operations.applications.deploy.DeploymentWait;
+import belt.operations.applications.deploy.Submission;
 import belt.operations.applications.stack.ImageLogins;
 import belt.operations.applications.stack.StackPlan;
 import belt.operations.applications.stack.StackProblem;
@@ -26,8 +29,8 @@ import belt.provider.PortRange;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /// Prints a deployment and asks its questions, for every command that deploys or rolls back a single stack.
 public final class DeployRun {
@@ -36,6 +39,10 @@ public final class DeployRun {
     private final StackPlan plan;
     private final ImageLogins logins;
     private final List<PlannedChange> changes = new ArrayList<>();
+    private Collection<String> services = List.of();
+    private DeploymentWait.Until until = DeploymentWait.Until.ACCEPTED;
+    private List<Expectation> verification = List.of();
+    private @Nullable Submission submission;
     private boolean openedPorts;
     private Runnable requireOpenPorts = () -> {};
 
@@ -49,6 +56,19 @@ public final class DeployRun {
 
     public static DeployRun of(Call call, Application application, StackPlan plan) {
         return new DeployRun(call, application.spec(), plan, application.logins());
+    }
+
+    /// Makes the deployment's success depend on these services.
+    public DeployRun awaiting(Collection<String> names, DeploymentWait.Until state) {
+        return awaiting(names, state, state.expectations(List.of(plan), names, plan.changes()));
+    }
+
+    DeployRun awaiting(
+            Collection<String> names, DeploymentWait.Until state, List<Expectation> expectations) {
+        services = names;
+        until = state;
+        verification = expectations;
+        return this;
     }
 
     /// @param afterwards runs after the steps, but not in a dry run
@@ -80,21 +100,19 @@ public final class DeployRun {
                         .guarded(() -> deployment.confirmRisks(call.risks()))
                         .guarded(guard, RelocationGuard::confirmUpdate)
                         .guarded(() -> ports.confirm(call.risks(), this::askToOpen));
-        Optional<Adoption> adoption = Adoption.findIn(plan);
-        adoption.ifPresent(each -> execution.asking(each.question()));
+        Adoption.findIn(plan).ifPresent(each -> execution.asking(each.question()));
         return questions
                 .apply(execution)
                 .exit(() -> {
                     ports.closeAbandoned(lock(call));
-                    // After Ctrl-C, a rollback finishes its current step, and an adoption is
-                    // undone.
-                    try (var _ =
-                            plan.isRollback()
-                                    ? call.interrupts()
-                                            .during("belt stack rollback " + plan.stack())
-                                    : adoption.map(_ -> call.interrupts().during(call.again()))
-                                            .orElse(null)) {
-                        deployment.execute(plan, guard.relocation().reassignments());
+                    submission =
+                            deployment
+                                    .submit(plan, guard.relocation().reassignments(), verification)
+                                    .orElse(null);
+                    if (submission != null) {
+                        try (var _ = watching(submission)) {
+                            submission.awaitChanges();
+                        }
                     }
                     openedPorts = ports.update(this::askToOpen, lock(call));
                     if (!mayAsk()) {
@@ -104,13 +122,22 @@ public final class DeployRun {
                 });
     }
 
-    /// Plans and deploys again if the command had to wait for another deployment. A saved plan is never replaced.
+    private Interrupts.Scope watching(Submission submitted) {
+        Interrupts.Scope scope =
+                call.interrupts().watching("belt op attach " + submitted.operation());
+        scope.interruptible(true);
+        return scope;
+    }
+
+    /// Plans and deploys again if another command has changed the stack in the meantime. A saved plan is never replaced.
     public static int replanning(Call call, Execution.Work deployment) throws InterruptedException {
-        while (true) {
+        for (int attempt = 1; ; attempt++) {
             try {
                 return deployment.run();
             } catch (BeltException.Conflict e) {
-                if (e.code() != StackProblem.OUTDATED || PlanReview.CURRENT.isBound()) {
+                if (e.code() != StackProblem.OUTDATED
+                        || PlanReview.CURRENT.isBound()
+                        || attempt == Deployment.MAX_ATTEMPTS) {
                     throw e;
                 }
                 call.out().say(e.getMessage() + "; planning again");
@@ -167,10 +194,27 @@ public final class DeployRun {
         }
     }
 
-    /// Waits for these services, then prints the result and their routes.
-    public void finish(Collection<String> services, DeploymentWait.Until until)
-            throws InterruptedException {
-        await(call, plan, services, until);
+    /// Waits for the services that {@link #awaiting} has named.
+    void awaitServices() throws InterruptedException {
+        if (submission == null) {
+            await(call, plan, services, until);
+            return;
+        }
+        try (Progress progress =
+                        until == DeploymentWait.Until.CONVERGED
+                                ? call.progress("service")
+                                : Progress.NONE;
+                var _ = watching(submission)) {
+            submission.awaitEnd(progress);
+        }
+        new ApplicationsWiring(call.invocation())
+                .deploymentWait()
+                .check(List.of(plan), services, until);
+    }
+
+    /// Waits for the services, then prints the result and their routes.
+    public void finish() throws InterruptedException {
+        awaitServices();
         if (call.out().structured()) {
             changes.forEach(call.out()::plan);
             call.out().expectResults();
@@ -186,7 +230,7 @@ public final class DeployRun {
                 }
                 RouteReport.show(call, call.apis(), services, until::failsOn);
             } catch (BeltException.OperationFailed e) {
-                plan.recordFailure(call.apis(), call.out(), e);
+                plan.recordFailure(call.apis(), e);
                 throw e;
             }
         }

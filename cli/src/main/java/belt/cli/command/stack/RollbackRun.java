@@ -6,12 +6,14 @@ import belt.cli.command.Opt;
 import belt.cli.command.Spec;
 import belt.cli.output.Result;
 import belt.client.ClusterClient;
+import belt.model.deploy.Expectation;
 import belt.operations.applications.deploy.DeploymentWait;
 import belt.operations.applications.stack.ImageLogins;
 import belt.operations.applications.stack.RollbackChecks;
 import belt.operations.applications.stack.RollbackPlanner;
 import belt.operations.applications.stack.StackPlan;
 import java.util.List;
+import java.util.stream.Stream;
 
 /// Shows, confirms and executes the rollback of a stack, for every command that offers one.
 public final class RollbackRun {
@@ -38,48 +40,46 @@ public final class RollbackRun {
                 call.has(registryAuth)
                         ? ImageLogins.all(call.io().environment(), rollback.restored())
                         : ImageLogins.NONE;
-        return new DeployRun(call, rollback.restored(), plan, logins)
-                .run(
-                        execution ->
-                                execution
-                                        .guarded(() ->
-                                                RollbackChecks.checkPorts(
-                                                        rollback.openedPorts(),
-                                                        call.risks()::accept))
-                                        .guarded(() ->
-                                                RollbackChecks.checkRoutes(
-                                                        rollback.openedRoutes(),
-                                                        call.risks()::accept))
-                                        .guarded(() ->
-                                                RollbackChecks.checkImages(
-                                                        manager, plan, call.risks()::accept))
-                                        .asking("Roll back stack " + stack + "?"),
-                        () -> {
-                            if (!call.has(detach)) {
-                                await(call, rollback);
-                            }
-                            call.out().result(Result.of("stack", stack, "rolled back"), stack);
-                            call.out().next("belt stack services " + stack);
-                            return Exit.DONE;
-                        });
-    }
-
-    /// A container that had failed in the restored release only has to start.
-    private static void await(Call call, RollbackPlanner.Rollback rollback)
-            throws InterruptedException {
-        StackPlan plan = rollback.plan();
+        var deployment = new DeployRun(call, rollback.restored(), plan, logins);
+        // A container that had failed in the restored release only has to start.
         List<String> deployed = StackPlan.deployed(plan.steps());
-        DeployRun.await(
-                call,
-                plan,
-                deployed.stream().filter(name -> !rollback.failed().contains(name)).toList(),
-                DeploymentWait.Until.CONVERGED);
         List<String> failed = deployed.stream().filter(rollback.failed()::contains).toList();
-        failed.forEach(name ->
-                call.out()
-                        .warn(
-                                name
-                                        + " had exited with an error in the restored release, and may do so again"));
-        DeployRun.await(call, plan, failed, DeploymentWait.Until.STARTED);
+        List<String> others = deployed.stream().filter(name -> !failed.contains(name)).toList();
+        if (!call.has(detach)) {
+            deployment.awaiting(
+                    others,
+                    DeploymentWait.Until.CONVERGED,
+                    Stream.concat(
+                                    Expectation.of(others, Expectation.Goal.CONVERGED, true)
+                                            .stream(),
+                                    Expectation.of(failed, Expectation.Goal.UP, true).stream())
+                            .toList());
+        }
+        return deployment.run(
+                execution ->
+                        execution
+                                .guarded(() ->
+                                        RollbackChecks.checkPorts(
+                                                rollback.openedPorts(), call.risks()::accept))
+                                .guarded(() ->
+                                        RollbackChecks.checkRoutes(
+                                                rollback.openedRoutes(), call.risks()::accept))
+                                .guarded(() ->
+                                        RollbackChecks.checkImages(
+                                                manager, plan, call.risks()::accept))
+                                .asking("Roll back stack " + stack + "?"),
+                () -> {
+                    if (!call.has(detach)) {
+                        deployment.awaitServices();
+                        failed.forEach(name ->
+                                call.out()
+                                        .warn(
+                                                name
+                                                        + " had exited with an error in the restored release, and may do so again"));
+                    }
+                    call.out().result(Result.of("stack", stack, "rolled back"), stack);
+                    call.out().next("belt stack services " + stack);
+                    return Exit.DONE;
+                });
     }
 }

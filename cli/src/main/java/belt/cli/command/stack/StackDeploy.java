@@ -85,11 +85,15 @@ public final class StackDeploy implements Command {
                 application.plan(manager, LiveStack.of(manager), options, Set.of()).whole();
         StackPlan plan = call.has(backupsOnly) ? whole.backupsOnly() : whole;
         boolean detached = call.has(detach) || call.has(backupsOnly);
-        DeployRun deployment = DeployRun.of(call, application, detached ? plan.detached() : plan);
+        DeployRun deployment =
+                DeployRun.of(call, application, detached ? plan.detached() : plan)
+                        .awaiting(
+                                application.spec().services().keySet(),
+                                detached
+                                        ? DeploymentWait.Until.ACCEPTED
+                                        : DeploymentWait.Until.CONVERGED);
         return deployment.run(() -> {
-            deployment.finish(
-                    application.spec().services().keySet(),
-                    detached ? DeploymentWait.Until.ACCEPTED : DeploymentWait.Until.CONVERGED);
+            deployment.finish();
             call.out()
                     .next(
                             call.has(backupsOnly)

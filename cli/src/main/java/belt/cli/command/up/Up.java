@@ -195,7 +195,7 @@ final class Up implements Command {
                     applied.skipped().names());
         } catch (BeltException.OperationFailed e) {
             for (StackPlan plan : applied.stacks()) {
-                plan.recordFailure(apis, call.out(), e);
+                plan.recordFailure(apis, e);
             }
             throw e;
         }

@@ -4,20 +4,28 @@ import belt.api.SessionMessage;
 import belt.core.RandomId;
 import belt.model.NodeId;
 import belt.model.RelayedQuery;
+import belt.model.deploy.AdoptionOrder;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.function.LongFunction;
 
 /// Sends an operator's queries to nodes over their sessions and collects the responses. Thread-safe.
 public final class QueryBroker {
 
+    /// Stopping and starting containers takes as long as their grace periods and health checks.
+    private static final Duration ORDER_TIMEOUT = Duration.ofHours(1);
+
     private record Key(NodeLink link, long number) {}
+
+    private record Request(NodeId node, LongFunction<SessionMessage> message) {}
 
     private final Map<NodeId, NodeLink> sessions = new ConcurrentHashMap<>();
     private final Map<Key, Consumer<SessionMessage.QueryReply>> open = new ConcurrentHashMap<>();
@@ -58,6 +66,33 @@ public final class QueryBroker {
     /// @return the replies by the index of their query
     public Map<Integer, RelayedQuery.Reply> ask(List<RelayedQuery> queries, Duration timeout)
             throws InterruptedException {
+        return send(
+                queries.stream()
+                        .map(query ->
+                                new Request(
+                                        query.node(),
+                                        number -> new SessionMessage.Query(number, query.target())))
+                        .toList(),
+                timeout);
+    }
+
+    /// Waits until a node has carried out an order.
+    public RelayedQuery.Reply order(NodeId node, String project, AdoptionOrder order)
+            throws InterruptedException {
+        return Objects.requireNonNull(
+                send(
+                                List.of(
+                                        new Request(
+                                                node,
+                                                number ->
+                                                        new SessionMessage.Adopt(
+                                                                number, project, order))),
+                                ORDER_TIMEOUT)
+                        .get(0));
+    }
+
+    private Map<Integer, RelayedQuery.Reply> send(List<Request> queries, Duration timeout)
+            throws InterruptedException {
         long startNanos = System.nanoTime();
         var replies = new ConcurrentHashMap<Integer, RelayedQuery.Reply>();
         var missing = new CountDownLatch(queries.size());
@@ -87,7 +122,7 @@ public final class QueryBroker {
                                     new RelayedQuery.Reply(reply.status(), reply.body(), elapsed));
                             missing.countDown();
                         });
-                link.send(new SessionMessage.Query(key.number(), queries.get(i).target()));
+                link.send(queries.get(i).message().apply(key.number()));
             }
             boolean _ = missing.await(timeout.toMillis(), TimeUnit.MILLISECONDS);
         } finally {

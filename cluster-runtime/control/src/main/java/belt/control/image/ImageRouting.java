@@ -159,6 +159,10 @@ final class ImageRouting {
         }
     }
 
+    void lend(NodeId node, ServiceSpec spec) {
+        access.lend(node, spec);
+    }
+
     /// See {@link ImagePreparer}.
     void prepare(NodeId node, ServiceSpec spec, Consumer<ImagePreparer.Result> then) {
         ImageHolder holder = holders.get(node);

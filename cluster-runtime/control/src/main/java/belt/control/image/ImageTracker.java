@@ -64,6 +64,11 @@ public final class ImageTracker implements ImagePreparer, AutoCloseable {
         return result.completeOnTimeout(Optional.empty(), QUERY_SECONDS, TimeUnit.SECONDS).join();
     }
 
+    /// Lets a node fetch the images of a service of which it has no task yet. Does not block.
+    public void lend(NodeId node, ServiceSpec spec) {
+        inbox.add(_ -> routing.lend(node, spec));
+    }
+
     @Override
     public CompletionStage<Result> prepare(NodeId node, ServiceSpec spec, long slot) {
         var result = new CompletableFuture<Result>();

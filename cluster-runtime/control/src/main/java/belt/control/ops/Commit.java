@@ -21,7 +21,7 @@ import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /// Proposes a requested change and waits for the outcome.
-final class Commit {
+public final class Commit {
     /// Docker's daemon waits 20 s for a change (swarm-semantics §6.1).
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
@@ -32,7 +32,7 @@ final class Commit {
     private final @Nullable Store store;
 
     /// For changes that are not kept in the cluster's history.
-    Commit(Proposer proposer) {
+    public Commit(Proposer proposer) {
         this.proposer = proposer;
         this.store = null;
     }
@@ -44,7 +44,7 @@ final class Commit {
     }
 
     /// @throws BeltException.StillRunning if the log did not answer in time; the change may still be committed
-    TxResult of(Action... actions) {
+    public TxResult of(Action... actions) {
         try {
             return proposer.propose(withHistory(List.of(actions)))
                     .get(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);

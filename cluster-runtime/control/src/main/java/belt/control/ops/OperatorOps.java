@@ -3,7 +3,6 @@ package belt.control.ops;
 import belt.core.BeltException;
 import belt.model.AccessEvent;
 import belt.model.Cluster;
-import belt.model.Deployment;
 import belt.model.Edit;
 import belt.model.OperatorCertificate;
 import belt.model.PastChange;
@@ -17,7 +16,6 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -141,21 +139,6 @@ public final class OperatorOps {
     /// Records that the current author has rotated a key.
     public void recordRotation(String key) {
         change(known -> new Change(known, AccessEvent.KEY_ROTATION.edit(key)));
-    }
-
-    /// Records, once, that the current author's deployment has failed.
-    public void recordFailure() {
-        ChangeAuthor author = ChangeAuthor.current().orElseThrow();
-        Deployment deployment = Objects.requireNonNull(author.deployment());
-        Edit entry = new Edit.OfLarge(Deployment.FAILURE, deployment.stack());
-        if (store.read(
-                view ->
-                        view.history().stream()
-                                .noneMatch(each ->
-                                        each.edit().equals(entry)
-                                                && deployment.equals(each.deployment())))) {
-            change(known -> new Change(known, entry));
-        }
     }
 
     /// A backup only counts as repeated if nothing has changed since the previous one.

@@ -35,7 +35,7 @@ public final class ServiceOps {
     private final InstantSource clock;
 
     /// Held while a service with routes is stored: the log does not know that two of them can conflict.
-    private final Object routes = new Object();
+    private final Object routes;
 
     /// With the capacity of this process.
     public ServiceOps(Store store, Proposer proposer, PortChoice ports, InstantSource clock) {
@@ -48,11 +48,27 @@ public final class ServiceOps {
             PortChoice ports,
             TaskCapacity capacity,
             InstantSource clock) {
+        this(store, proposer, ports, capacity, clock, new Object());
+    }
+
+    private ServiceOps(
+            Store store,
+            Proposer proposer,
+            PortChoice ports,
+            TaskCapacity capacity,
+            InstantSource clock,
+            Object routes) {
+        this.routes = routes;
         this.capacity = capacity;
         this.clock = clock;
         this.store = store;
         this.commit = new Commit(proposer, store);
         this.ports = ports;
+    }
+
+    /// The same operations for a proposer that adds to their transactions.
+    public ServiceOps through(Proposer other) {
+        return new ServiceOps(store, other, ports, capacity, clock, routes);
     }
 
     /// Creates a service.

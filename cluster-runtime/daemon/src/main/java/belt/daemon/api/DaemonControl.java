@@ -1,5 +1,6 @@
 package belt.daemon.api;
 
+import belt.control.deploy.DeploymentOps;
 import belt.control.image.ImagePlatforms;
 import belt.control.ops.ClaimOps;
 import belt.control.ops.ClusterOps;
@@ -20,6 +21,8 @@ import belt.control.scheduler.Rebalancing;
 import belt.control.slot.DirtyCheck;
 import belt.control.slot.ImagePreparer;
 import belt.control.slot.TaskMoves;
+import belt.control.wait.Lines;
+import belt.control.wait.Wait;
 import belt.core.Bytes;
 import belt.core.Secret;
 import belt.daemon.membership.LeaderRole;
@@ -52,12 +55,16 @@ import belt.model.StoredResource;
 import belt.model.Task;
 import belt.model.TaskId;
 import belt.model.Usage;
+import belt.model.deploy.DeploymentRequest;
+import belt.model.deploy.Report;
+import belt.model.deploy.WaitRequest;
 import belt.model.health.ClusterProblem;
 import belt.model.health.ServiceVerdict;
 import belt.model.preview.Finding;
 import belt.model.preview.Preview;
 import belt.model.preview.Proposal;
 import belt.spec.ApiError;
+import belt.store.ChangeAuthor;
 import belt.store.View;
 import java.time.Duration;
 import java.util.Collection;
@@ -66,6 +73,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// The changes that the API can make, on the leader.
@@ -74,6 +82,7 @@ public final class DaemonControl implements ClusterControl {
     private final RaftMembership membership;
     private final ServiceOps services;
     private final ImagePlatforms platforms;
+    private final DeploymentOps deployments;
     private final NodeOps nodes;
     private final ClusterOps cluster;
     private final DataKeyOps dataKeys;
@@ -92,6 +101,7 @@ public final class DaemonControl implements ClusterControl {
         this.platforms =
                 new ImagePlatforms(image ->
                         role.leader().flatMap(leader -> leader.images().findArchitecture(image)));
+        this.deployments = new DeploymentOps(role.store(), role.raft());
         this.nodes = new NodeOps(role.store(), role.raft(), membership);
         this.cluster = new ClusterOps(role.store(), role.raft(), role.cas());
         this.dataKeys = new DataKeyOps(role.store(), role.raft());
@@ -252,7 +262,38 @@ public final class DaemonControl implements ClusterControl {
 
     @Override
     public void recordFailure() {
-        operators.recordFailure();
+        deployments.recordFailure(ChangeAuthor.current().orElseThrow());
+    }
+
+    @Override
+    public void submit(DeploymentRequest request) {
+        deployments.submit(request, ChangeAuthor.current().orElseThrow());
+    }
+
+    @Override
+    public boolean isOutdated(DeploymentRequest request) {
+        return deployments.isOutdated(request);
+    }
+
+    @Override
+    public boolean cancelDeployment(String id) {
+        return deployments.cancel(id, ChangeAuthor.current().orElseThrow().name());
+    }
+
+    @Override
+    public Optional<Report> findReport(String deployment) {
+        return role.leader().flatMap(leader -> leader.deployments().report(deployment));
+    }
+
+    @Override
+    public Supplier<Report> await(WaitRequest request) {
+        return new Wait(
+                        role.store(),
+                        role.clock(),
+                        request.expectations(),
+                        request.limit(),
+                        new Lines())
+                ::report;
     }
 
     @Override

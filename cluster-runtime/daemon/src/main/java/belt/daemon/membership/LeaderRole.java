@@ -6,6 +6,7 @@ import belt.api.SessionMessage;
 import belt.control.ControlLoops;
 import belt.control.alert.HttpWebhookSender;
 import belt.control.alert.Notifier;
+import belt.control.deploy.Deployments;
 import belt.control.dispatcher.Dispatcher;
 import belt.control.dispatcher.DispatcherSettings;
 import belt.control.dispatcher.LogBroker;
@@ -20,6 +21,7 @@ import belt.control.https.Https;
 import belt.control.image.ImageTracker;
 import belt.control.ops.BackupOps;
 import belt.control.ops.NodeAttachments;
+import belt.control.ops.ServiceOps;
 import belt.control.ops.SpotDrain;
 import belt.control.push.InfluxPush;
 import belt.control.roles.RaftMembership;
@@ -37,11 +39,16 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.stream.Stream;
 
 /// Everything that runs only on the leader, from gaining to losing leadership.
 public final class LeaderRole implements AutoCloseable {
     private final ControlLoops loops;
+    private final ExecutorService deploying =
+            Executors.newThreadPerTaskExecutor(Thread.ofVirtual().name("deployment").factory());
+    private final Deployments deployments;
     private final Dispatcher dispatcher;
     private final Roles roles;
     private final LogBroker logs = new LogBroker();
@@ -64,6 +71,7 @@ public final class LeaderRole implements AutoCloseable {
     public LeaderRole(
             Store store,
             Proposer proposer,
+            ServiceOps services,
             RaftMembership membership,
             ManagerDirectory managers,
             NodeId self,
@@ -75,6 +83,14 @@ public final class LeaderRole implements AutoCloseable {
         this.volumes = new VolumeSurveys();
         var preparer = new WriterCheck(images, store, volumes::ask, Thread::startVirtualThread);
         this.loops = new ControlLoops(store, proposer, clock, preparer);
+        this.deployments =
+                new Deployments(
+                        store,
+                        proposer,
+                        services,
+                        new LeaderSessions(images, volumes, queries),
+                        clock,
+                        deploying);
         this.dispatcher = new Dispatcher(store, proposer, managers, logs, dispatching, clock);
         this.attachments = new NodeAttachments(store, proposer);
         this.roles = new Roles(store, proposer, membership, self);
@@ -97,7 +113,7 @@ public final class LeaderRole implements AutoCloseable {
     public void start() {
         dispatcher.watchManagers(this::isUnreachable);
         dispatcher.start();
-        loops.start();
+        loops.start(deployments.driver());
         roles.start();
         push.start();
         https.start();
@@ -130,6 +146,10 @@ public final class LeaderRole implements AutoCloseable {
                                 images.loop(),
                                 health.loop()))
                 .toList();
+    }
+
+    public Deployments deployments() {
+        return deployments;
     }
 
     public HealthMonitor health() {
@@ -231,5 +251,6 @@ public final class LeaderRole implements AutoCloseable {
         roles.close();
         dispatcher.close();
         loops.close(); // last: one that hangs must not keep the others running
+        deploying.shutdownNow();
     }
 }

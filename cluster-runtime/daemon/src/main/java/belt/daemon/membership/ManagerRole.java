@@ -293,6 +293,7 @@ public final class ManagerRole implements AutoCloseable {
                 new LeaderRole(
                         store,
                         raft,
+                        services,
                         new RaftAdapter(raft, self),
                         directory,
                         self,

@@ -11,6 +11,7 @@ import belt.agent.usage.TaskMeter;
 import belt.agent.volume.EngineVolumes;
 import belt.agent.volume.LocalVolumes;
 import belt.api.NetworkMessage;
+import belt.http.swarm.adoption.AdoptionApi;
 import belt.model.NodeDescription;
 import belt.model.NodeId;
 import belt.model.Platform;
@@ -109,6 +110,11 @@ public interface NodeRuntime {
 
     /// Empty on a node that does not have a machine to itself.
     default Optional<MachineMeter> machineMeter() {
+        return Optional.empty();
+    }
+
+    /// Empty on a node without an engine.
+    default Optional<AdoptionApi.Adoptions> adoptions() {
         return Optional.empty();
     }
 }

@@ -401,6 +401,7 @@ public final class WorkerRole implements AgentListener, AutoCloseable {
             case CertificateMessage.MemberStatus status -> members.received(status);
             case RoleMessage.RaftJoined answer -> raft.received(answer);
             case SessionMessage.Query query -> queries.answer(query);
+            case SessionMessage.Adopt order -> queries.carryOut(order, runtime.adoptions());
             case TaskMessage.MeasureUsage request -> usage.measure(request);
             case AttachmentMessage.AttachReply reply -> attachments.received(reply);
             case VolumeMessage.BackupReply reply ->

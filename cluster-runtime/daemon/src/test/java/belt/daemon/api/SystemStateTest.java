@@ -16,7 +16,6 @@ import belt.daemon.membership.ManagerRole;
 import belt.daemon.testkit.Await;
 import belt.daemon.testkit.TestCluster;
 import belt.daemon.testkit.TestNode;
-import belt.model.Deployment;
 import belt.model.FileKind;
 import belt.model.FileReference;
 import belt.model.FileSpec;
@@ -277,15 +276,21 @@ class SystemStateTest {
     void theDeployRoleStoresOnlySpecsThatServicesHave() throws IOException {
         cluster.add().init();
         try (ClusterClient ci = deployer(cluster.addManager())) {
-            var deployment = new Deployment("shop", "d1", false);
-            ci.within(deployment).services().create(ServiceSpec.ofImage("shop_web", "hello"));
-            assertThat(ci.system().history().getLast().deployment()).contains(deployment);
+            ci.services().create(ServiceSpec.ofImage("shop_web", "hello"));
             ServiceSpec web = ci.services().require("shop_web").spec();
             storeRelease(ci, web);
             assertThatThrownBy(() -> storeRelease(ci, web.withCommand(List.of("other"))))
                     .hasMessageContaining("needs the role admin");
             assertThatThrownBy(() -> storeRelease(ci, web.withRegistryAuth(TOKEN)))
                     .hasMessageContaining("registry credentials");
+            assertThatThrownBy(() ->
+                            ci.resources()
+                                    .change(
+                                            StackReleases.KIND,
+                                            "shop",
+                                            stored ->
+                                                    stored.map(each -> each.withDeployment("d2"))))
+                    .hasMessageContaining("this version of belt is too old");
         }
     }
 

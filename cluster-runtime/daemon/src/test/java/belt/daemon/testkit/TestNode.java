@@ -17,8 +17,10 @@ import belt.http.server.ApiHandler;
 import belt.http.swarm.node.LocalNode;
 import belt.model.Availability;
 import belt.model.ClusterSpec;
+import belt.model.ResourceType;
 import belt.model.state.NodeCertificate;
 import belt.pki.Pem;
+import belt.store.Action;
 import belt.store.Store;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -335,5 +337,19 @@ public final class TestNode {
                         store.read(view -> view.find(NodeCertificate.KIND, id()))
                                 .filter(each -> each.digest().equals(digest))
                                 .isPresent());
+    }
+
+    /// Writes or, for null, removes a resource that the API does not accept. Only on the leader.
+    public <T extends Record> void store(ResourceType<T> type, String name, @Nullable T value) {
+        manager()
+                .raft()
+                .propose(
+                        List.of(
+                                value == null
+                                        ? new Action.RemoveResource(
+                                                type.name(), name, Action.ANY_VERSION)
+                                        : new Action.PutResource(
+                                                type.encode(name, value), Action.ANY_VERSION)))
+                .join();
     }
 }

@@ -44,6 +44,7 @@ import belt.http.swarm.node.LocalNode;
 import belt.http.swarm.node.NodeRelayApi;
 import belt.http.swarm.node.OwnInfo;
 import belt.http.swarm.service.ClaimsApi;
+import belt.http.swarm.service.DeploymentsApi;
 import belt.http.swarm.service.FilesApi;
 import belt.http.swarm.service.PlacementApi;
 import belt.http.swarm.service.RandomName;
@@ -105,6 +106,7 @@ public final class SwarmRoutes {
         new SwarmApi(gate, local).addTo(router);
         new NodesApi(gate, local).addTo(router);
         new ServicesApi(gate, new RandomName(new SecureRandom())).addTo(router);
+        new DeploymentsApi(gate).addTo(router);
         new TasksApi(gate).addTo(router);
         new TaskForwardApi(local).addTo(router);
         new NodeRelayApi(gate).addTo(router);

@@ -28,6 +28,18 @@ public final class RouteComparison {
                     .thenComparing(Route::path, String.CASE_INSENSITIVE_ORDER)
                     .thenComparing(Route::path);
 
+    /// Orders services so that a protected route outlasts the routes that would receive its requests.
+    public static final Comparator<ServiceSpec> REMOVAL_ORDER =
+            Comparator.comparing(
+                    service ->
+                            service.routes().stream().anyMatch(Route::isProtected)
+                                    ? service.routes().stream().min(PRECEDENCE)
+                                    : Optional.<Route>empty(),
+                    (one, other) ->
+                            one.isPresent() && other.isPresent()
+                                    ? PRECEDENCE.compare(one.get(), other.get())
+                                    : Boolean.compare(one.isPresent(), other.isPresent()));
+
     private record Place(String host, String path) {
         String address() {
             return host + path;

@@ -6,6 +6,7 @@ import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
 import java.time.zone.ZoneOffsetTransition;
 import java.util.Locale;
 import java.util.Map;
@@ -108,5 +109,12 @@ public record Schedule(Cron cron, ZoneId zone, Overlap overlap) {
                 from = change.getInstant().minusNanos(1);
             }
         }
+    }
+
+    /// `next run at 2027-02-01 04:00 Asia/Tokyo`.
+    public String nextRun(Instant moment) {
+        return "next run at "
+                + DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm VV", Locale.ROOT)
+                        .format(after(moment).atZone(zone));
     }
 }

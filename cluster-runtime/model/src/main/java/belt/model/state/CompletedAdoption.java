@@ -10,5 +10,5 @@ public record CompletedAdoption(String nodeId) {
             new ResourceType<>(
                     "completed-adoption",
                     CompletedAdoption.class,
-                    ResourceAccess.of(ResourceAccess.Level.READ, ResourceAccess.Level.ADMIN));
+                    ResourceAccess.of(ResourceAccess.Level.READ, ResourceAccess.Level.LEADER));
 }

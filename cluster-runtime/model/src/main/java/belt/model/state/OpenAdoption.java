@@ -6,7 +6,7 @@ import java.util.List;
 
 /// An adoption that has begun and has been neither completed nor undone. Stored under the project's name.
 ///
-/// @param owner identifies the command that is in charge; a later command takes over
+/// @param owner the deployment that is in charge; a later one takes over
 /// @param running the services that ran under Docker Compose, and so must run afterwards
 /// @param claims the claims that the adoption creates
 /// @param committed whether the new containers were verified; only the removal of the old ones remains
@@ -23,7 +23,7 @@ public record OpenAdoption(
             new ResourceType<>(
                     "adoption",
                     OpenAdoption.class,
-                    ResourceAccess.of(ResourceAccess.Level.READ, ResourceAccess.Level.ADMIN));
+                    ResourceAccess.of(ResourceAccess.Level.READ, ResourceAccess.Level.LEADER));
 
     public OpenAdoption ownedBy(String command) {
         return new OpenAdoption(nodeId, command, running, claims, committed, firstRelease);

@@ -12,6 +12,8 @@ import belt.model.backup.PowerOff;
 import belt.model.backup.RepositoryRequest;
 import belt.model.backup.SnapshotPage;
 import belt.model.backup.VolumeRecovery;
+import belt.model.deploy.DeploymentPart;
+import belt.model.deploy.DeploymentState;
 import belt.model.dns.DnsSettings;
 import belt.model.dns.DnsStatus;
 import belt.model.dns.DnsWithdrawal;
@@ -32,6 +34,8 @@ public final class ResourceTypes {
                     AutoscalerCredentials.KIND,
                     BackupStatus.KIND,
                     ClusterRestore.KIND,
+                    DeploymentPart.KIND,
+                    DeploymentState.KIND,
                     DnsSettings.KIND,
                     DnsStatus.KIND,
                     DnsWithdrawal.KIND,

@@ -13,13 +13,13 @@ import java.util.stream.Stream;
 /// The earlier releases of a stack and its latest deployment. The resource has the stack's name.
 ///
 /// @param earlier the oldest first
-/// @param deployment the id of the latest deployment or rollback; no other one may continue
+/// @param deployment the id of the latest deployment or rollback
 /// @param finished whether it has succeeded
 /// @param changed the services that it has created, changed or removed; nothing reads them
 /// @param prerequisites those of the current release
 /// @param skippedJobs the jobs of the current release that a rollback did not restore, because that would have run them again
 /// @param currentSaved whether the last of `earlier` is still the current release, which `compose down` saved before it removed services
-/// @param running whether the deployment is executing its steps, or was killed while it did
+/// @param running set only by version 0.4.0, for a deployment that was executing its steps or was killed
 /// @param remembered the last image and mounts of each Compose service, the most recent first; they outlast the releases, and are never restored
 public record StackReleases(
         List<Release> earlier,

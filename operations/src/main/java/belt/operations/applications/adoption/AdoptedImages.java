@@ -23,7 +23,7 @@ import java.util.Objects;
 /// The images of the old containers, stored in the cluster. Every node can then run them, even if no registry has them.
 ///
 /// @param byService pinned
-record AdoptedImages(Map<String, BuiltImages.Built> byService) {
+public record AdoptedImages(Map<String, BuiltImages.Built> byService) {
 
     static AdoptedImages store(
             Adoption adoption, ClusterClient manager, ImageDelivery delivery, Reporter out)

@@ -213,19 +213,6 @@ public record ExistingProject(String name, NodeSummary node, List<ComposeContain
                                                                 service.name(), volume)));
     }
 
-    /// Undoing an adoption without the old containers would leave nothing running, and detach the bind directories.
-    static void requireContainers(
-            ClusterClient manager, String name, NodeSummary node, NodeVolumes answer) {
-        if (!byProject(answer).containsKey(name)
-                && !LiveStack.of(manager).of(name).services().isEmpty()) {
-            throw new BeltException.Refused(
-                            StackProblem.ADOPTION,
-                            "cannot return project %s to Docker Compose: its old containers on %s were removed"
-                                    .formatted(name, node.hostname()))
-                    .withRemedy("belt compose up -d");
-        }
-    }
-
     private static ExistingProject resume(
             ClusterClient manager, String name, NodeSummary node, Reporter out)
             throws InterruptedException {

@@ -38,6 +38,7 @@ public final class Deployer {
 
     private final RecoveryCheck recovery;
     private final Apis apis;
+    private final DeploymentOperations leader;
     private final Reporter out;
     private final Access access;
     private final ImageBuilds builds;
@@ -46,7 +47,7 @@ public final class Deployer {
 
     public Deployer(
             RecoveryCheck recovery,
-            Apis apis,
+            DeploymentOperations leader,
             Reporter out,
             Access access,
             ImageBuilds builds,
@@ -54,7 +55,8 @@ public final class Deployer {
             Supplier<Adopter> adopter) {
         this.adopter = adopter;
         this.recovery = recovery;
-        this.apis = apis;
+        this.apis = leader.apis();
+        this.leader = leader;
         this.out = out;
         this.access = access;
         this.builds = builds;
@@ -103,6 +105,7 @@ public final class Deployer {
             ClusterClient manager = apis.recentManager();
             live = manager.services()::list;
             checkRole(manager, all);
+            manager.services().requireSupport(all.services().toList());
             if (all.services().findAny().isPresent()) {
                 all.reserveTasks(manager.services().taskBudget().withAddedNodes(nodes.joining()));
             }
@@ -146,7 +149,8 @@ public final class Deployer {
                         ? LostVariables.find(
                                 apis.recentManager(), cluster, all.services().toList(), sources)
                         : List.of();
-        return new Deployment(plans, runs.get(), nodes, apis, adopter, openedRoutes, opened, lost);
+        return new Deployment(
+                plans, runs.get(), nodes, leader, adopter, openedRoutes, opened, lost);
     }
 
     /// Any role may preview a deployment, so a dry run only warns.

@@ -1,6 +1,8 @@
 package belt.operations.applications.deploy;
 
 import belt.core.BeltException;
+import belt.model.deploy.DeploymentRequest;
+import belt.model.deploy.Expectation;
 import belt.model.exposure.Entrances;
 import belt.model.preview.Preview;
 import belt.operations.access.api.Apis;
@@ -9,6 +11,7 @@ import belt.operations.applications.adoption.Adoption;
 import belt.operations.applications.stack.NetworkStep;
 import belt.operations.applications.stack.RouteExposure;
 import belt.operations.applications.stack.StackPlan;
+import belt.operations.applications.stack.StackProblem;
 import belt.operations.applications.stack.StackRun;
 import belt.operations.workspace.invocation.Risk;
 import belt.operations.workspace.invocation.Risks;
@@ -19,9 +22,13 @@ import java.util.stream.Stream;
 
 /// Plans that have passed the checks of {@link Deployer}. Used once, by one thread.
 public final class Deployment {
+    /// How often a command plans again because other commands have changed its stack.
+    public static final int MAX_ATTEMPTS = 20;
+
     private final List<StackPlan> plans;
     private final StackRun run;
     private final Apis apis;
+    private final DeploymentOperations leader;
     private final Supplier<Adopter> adopter;
     private final Deployer.Nodes nodes;
     private final List<String> openedRoutes;
@@ -35,7 +42,7 @@ public final class Deployment {
             List<StackPlan> plans,
             StackRun run,
             Deployer.Nodes nodes,
-            Apis apis,
+            DeploymentOperations leader,
             Supplier<Adopter> adopter,
             List<String> openedRoutes,
             List<String> openedEntrances,
@@ -46,7 +53,8 @@ public final class Deployment {
         this.adopter = adopter;
         this.plans = List.copyOf(plans);
         this.run = run;
-        this.apis = apis;
+        this.apis = leader.apis();
+        this.leader = leader;
         this.nodes = nodes;
     }
 
@@ -99,9 +107,36 @@ public final class Deployment {
         RouteExposure.confirmEntrances(openedEntrances, risks);
     }
 
+    /// Submits a plan, and waits until its changes are made.
+    public void execute(StackPlan plan, List<Preview.Reassignment> reassignments)
+            throws InterruptedException {
+        for (int attempt = 1; ; attempt++) {
+            try {
+                Optional<Submission> submission = submit(plan, reassignments, List.of());
+                if (submission.isPresent()) {
+                    submission.get().awaitChanges();
+                }
+                return;
+            } catch (BeltException.Conflict e) {
+                if (e.code() != StackProblem.OUTDATED
+                        || !plan.isRemoval()
+                        || attempt == MAX_ATTEMPTS) {
+                    throw e;
+                }
+            }
+        }
+    }
+
+    /// Builds and uploads what a plan needs, and hands its changes to the leader.
+    ///
     /// @param plan one of the checked plans
     /// @param reassignments the claims that the operator has agreed to move without their data
-    public void execute(StackPlan plan, List<Preview.Reassignment> reassignments)
+    /// @param verification what must hold after the changes for the deployment to succeed
+    /// @return empty if the leader has nothing to change
+    public Optional<Submission> submit(
+            StackPlan plan,
+            List<Preview.Reassignment> reassignments,
+            List<Expectation> verification)
             throws InterruptedException {
         if (!plans.contains(plan)) {
             throw new BeltException.Bug("the plan of stack " + plan.stack() + " was not checked");
@@ -116,15 +151,24 @@ public final class Deployment {
             }
             PortsInUse.check(apis.recentManager(), plan);
         }
-        if (adoption.isPresent()) {
-            try {
-                adopter.get().execute(adoption.get(), plan.reassigning(reassignments), run);
-            } catch (BeltException | InterruptedException e) {
-                run.recordFailure(plan, e);
-                throw e;
-            }
-            return;
+        Optional<Adopter.Prepared> adopted;
+        try {
+            StackPlan whole = plan.reassigning(reassignments);
+            adopted =
+                    adoption.isPresent()
+                            ? Optional.of(adopter.get().prepare(adoption.get(), whole))
+                            : Optional.empty();
+            adopted.map(Adopter.Prepared::plan).orElse(whole).execute(run);
+        } catch (BeltException.OperationFailed e) {
+            plan.recordFailure(apis, e);
+            throw e;
         }
-        plan.reassigning(reassignments).execute(run);
+        DeploymentRequest request = run.request(verification, leader.convergence().limit());
+        if (request.steps().isEmpty()) {
+            return Optional.empty();
+        }
+        Submission submission = leader.submit(request);
+        adopted.ifPresent(each -> submission.whenApplied(() -> adopter.get().complete(each)));
+        return Optional.of(submission);
     }
 }

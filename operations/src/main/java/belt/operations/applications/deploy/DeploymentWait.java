@@ -3,6 +3,7 @@ package belt.operations.applications.deploy;
 import belt.core.BeltException;
 import belt.model.Dialect;
 import belt.model.ServiceSpec;
+import belt.model.deploy.Expectation;
 import belt.operations.Progress;
 import belt.operations.access.api.Apis;
 import belt.operations.applications.bind.BindConflicts;
@@ -15,6 +16,7 @@ import belt.operations.workspace.invocation.Reporter;
 import java.util.Collection;
 import java.util.List;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /// Waits for the services of a deployment, and reports what only their tasks can reveal.
 ///
@@ -35,15 +37,34 @@ public record DeploymentWait(
         /// The same, except for services that need a node that is down. The caller reports those nodes.
         CONVERGED_ON_LIVE_NODES;
 
+        /// @param changed whether the command has changed anything; otherwise tasks that are already stable are not monitored again
+        public List<Expectation> expectations(
+                List<StackPlan> plans, Collection<String> services, boolean changed) {
+            return switch (this) {
+                case ACCEPTED -> List.of();
+                case STARTED, HEALTHY ->
+                        Expectation.up(
+                                services,
+                                plans.stream()
+                                        .flatMap(StackPlan::services)
+                                        .map(ServiceSpec::name)
+                                        .collect(Collectors.toSet()));
+                case CONVERGED -> Expectation.of(services, Expectation.Goal.CONVERGED, changed);
+                case CONVERGED_ON_LIVE_NODES ->
+                        Expectation.of(services, Expectation.Goal.CONVERGED_ON_LIVE_NODES, changed);
+            };
+        }
+
         /// Only a command that was told to wait for a working service fails over a missing certificate or DNS record.
         public boolean failsOn(RouteState route) {
             return this != ACCEPTED && this != STARTED && route.isDown(this == HEALTHY);
         }
     }
 
+    /// For plans whose services the leader does not verify by itself.
+    ///
     /// @param plans the executed plans
     /// @param services the names of the services to wait for
-    /// @param changed whether the command has changed anything; otherwise tasks that are already stable are not monitored again
     public void await(
             List<StackPlan> plans,
             Collection<String> services,
@@ -51,37 +72,34 @@ public record DeploymentWait(
             boolean changed,
             Progress progress)
             throws InterruptedException {
-        if (until == Until.ACCEPTED || services.isEmpty()) {
-            return;
+        recordingFailure(
+                plans,
+                () -> convergence.await(until.expectations(plans, services, changed), progress));
+        check(plans, services, until);
+    }
+
+    /// The checks that follow when the services have started.
+    public void check(List<StackPlan> plans, Collection<String> services, Until until)
+            throws InterruptedException {
+        if (until != Until.ACCEPTED && !services.isEmpty()) {
+            recordingFailure(plans, () -> checkServices(plans, services, until));
         }
+    }
+
+    private void recordingFailure(List<StackPlan> plans, Submission.Work work)
+            throws InterruptedException {
         try {
-            awaitServices(plans, services, until, changed, progress);
+            work.run();
         } catch (BeltException.OperationFailed | BeltException.StillRunning e) {
             for (StackPlan plan : plans) {
-                plan.recordFailure(apis, out, e);
+                plan.recordFailure(apis, e);
             }
             throw e;
         }
     }
 
-    private void awaitServices(
-            List<StackPlan> plans,
-            Collection<String> services,
-            Until until,
-            boolean changed,
-            Progress progress)
+    private void checkServices(List<StackPlan> plans, Collection<String> services, Until until)
             throws InterruptedException {
-        if (until == Until.CONVERGED || until == Until.CONVERGED_ON_LIVE_NODES) {
-            convergence.await(
-                    List.copyOf(services),
-                    progress,
-                    !changed,
-                    until == Until.CONVERGED_ON_LIVE_NODES);
-        } else {
-            convergence.awaitUp(
-                    services,
-                    plans.stream().flatMap(StackPlan::services).map(ServiceSpec::name).toList());
-        }
         if (plans.stream().anyMatch(StackPlan::isRollback)) {
             BindConflicts.requireNoNew(apis.recentManager(), services, out);
         } else {

@@ -13,7 +13,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.TreeSet;
 
-/// Finds the steps that need the role admin. The manager enforces the role too, but only after the earlier steps have run.
+/// Finds the steps that need the role admin. The leader enforces the role too, but only after the builds.
 final class RoleCheck {
     private RoleCheck() {}
 

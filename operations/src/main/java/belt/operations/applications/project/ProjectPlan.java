@@ -207,9 +207,7 @@ public record ProjectPlan(
         for (Dependency each : dependencies ? spec.dependencies(service) : List.<Dependency>of()) {
             steps.add(
                     new ServiceStep.Await(
-                            each,
-                            StackPlan.deployed(steps).contains(each.service()),
-                            List.of(oneOff.name())));
+                            each, StackPlan.deployed(steps).contains(each.service())));
         }
         ServiceSpec resolved =
                 Stream.concat(

@@ -13,6 +13,7 @@ import belt.model.placement.HostGroup.Member;
 import belt.model.placement.HostGroups;
 import belt.model.placement.VolumeGroup;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +21,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Applies the scheduler's choice of a {@link HostGroup}'s node to services that a deployment has yet to create or update.
 public final class GroupNodes {
@@ -29,14 +31,18 @@ public final class GroupNodes {
     public record Choice(NodeSummary node, List<String> together, List<ServiceSpec> apart) {}
 
     /// The active node with the fewest claims that can run all services of a group next to its other tasks.
-    public static Optional<NodeSummary> findFor(ClusterClient manager, VolumeGroup group) {
+    ///
+    /// @param reserved the nodes of the claims that are about to be stored
+    public static Optional<NodeSummary> findFor(
+            ClusterClient manager, VolumeGroup group, Collection<NodeSummary> reserved) {
         Predicate<Candidate> suitable = group.suitability();
         var others = new Workload(manager);
         others.services().removeIf(each -> group.serviceNames().contains(each.name()));
         Map<String, Long> claims =
-                manager.volumes().claims().stream()
-                        .collect(
-                                Collectors.groupingBy(ClaimSummary::nodeId, Collectors.counting()));
+                Stream.concat(
+                                manager.volumes().claims().stream().map(ClaimSummary::nodeId),
+                                reserved.stream().map(NodeSummary::id))
+                        .collect(Collectors.groupingBy(id -> id, Collectors.counting()));
         return manager.nodes().list().stream()
                 .filter(node -> node.ready() && node.availability() == Availability.ACTIVE)
                 .filter(node -> {

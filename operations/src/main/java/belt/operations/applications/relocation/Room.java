@@ -13,7 +13,6 @@ import belt.model.placement.Capacity;
 import belt.model.placement.Filter;
 import belt.model.placement.HostFacts;
 import belt.model.placement.LocalMount;
-import belt.operations.applications.service.Convergence;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -263,7 +262,7 @@ public final class Room {
         ServiceSummary service = service(task.serviceId());
         return service.spec().replicated()
                 && !service.spec().task().restart().isNever()
-                && !Convergence.isUpdating(service)
+                && !service.isUpdating()
                 && service.running()
                         > ofNode.stream()
                                 .filter(each -> each.serviceId().equals(service.id()))

@@ -1,5 +1,6 @@
 package belt.operations.applications.service;
 
+import belt.model.deploy.Expectation;
 import belt.operations.workspace.plan.Phrase;
 
 /// A service that has to be so far before another one is deployed.
@@ -9,21 +10,11 @@ import belt.operations.workspace.plan.Phrase;
 public record Dependency(String service, Condition condition, boolean required) {
     /// Those of a compose file, the weakest first.
     public enum Condition {
-        SERVICE_STARTED("has started"),
+        SERVICE_STARTED,
         /// Compose's meaning of `service_started`: every task can be reached by its name, or has exited.
-        SERVICE_UP("is up"),
-        SERVICE_HEALTHY("is healthy"),
-        SERVICE_COMPLETED_SUCCESSFULLY("has completed");
-
-        private final String words;
-
-        Condition(String words) {
-            this.words = words;
-        }
-
-        public String words() {
-            return words;
-        }
+        SERVICE_UP,
+        SERVICE_HEALTHY,
+        SERVICE_COMPLETED_SUCCESSFULLY
     }
 
     /// The detail of the step that waits for it.
@@ -37,8 +28,14 @@ public record Dependency(String service, Condition condition, boolean required) 
         };
     }
 
-    /// `shop_db is healthy`.
-    public String text() {
-        return service + " " + condition.words();
+    public Expectation expectation(boolean changed) {
+        Expectation.Goal goal =
+                switch (condition) {
+                    case SERVICE_STARTED -> Expectation.Goal.STARTED;
+                    case SERVICE_UP -> Expectation.Goal.UP;
+                    case SERVICE_HEALTHY -> Expectation.Goal.HEALTHY;
+                    case SERVICE_COMPLETED_SUCCESSFULLY -> Expectation.Goal.COMPLETED;
+                };
+        return new Expectation(service, goal, changed);
     }
 }

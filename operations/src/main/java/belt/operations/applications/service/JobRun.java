@@ -6,11 +6,9 @@ import belt.client.TaskSamples;
 import belt.client.TaskSummary;
 import belt.model.ServiceMode;
 import belt.model.TaskState;
-import java.time.format.DateTimeFormatter;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.function.ToIntBiFunction;
 
@@ -23,9 +21,6 @@ import java.util.function.ToIntBiFunction;
 /// @param failed whether a task has failed and no other one will be tried
 public record JobRun(
         long completed, long wanted, List<TaskSummary> open, String error, boolean failed) {
-
-    private static final DateTimeFormatter NEXT =
-            DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm VV", Locale.ROOT);
 
     /// @param tasks those of the service's present version
     static JobRun of(ServiceSummary service, TaskSamples tasks) {
@@ -75,12 +70,7 @@ public record JobRun(
 
     /// When a job with a schedule runs next, in words.
     public static Optional<String> findNext(ServiceSummary service) {
-        return service.schedule()
-                .map(schedule ->
-                        "next run at "
-                                + NEXT.format(
-                                        schedule.after(service.updatedAt())
-                                                .atZone(schedule.zone())));
+        return service.schedule().map(schedule -> schedule.nextRun(service.updatedAt()));
     }
 
     private static long wanted(ServiceSummary service, int places) {
@@ -92,13 +82,5 @@ public record JobRun(
 
     boolean complete() {
         return completed == wanted;
-    }
-
-    String text() {
-        return completed
-                + " of "
-                + Math.max(0, wanted)
-                + " runs done"
-                + (error.isEmpty() ? "" : " (" + error + ")");
     }
 }

@@ -20,19 +20,6 @@ public final class ServiceOutcome {
                                 .toList());
     }
 
-    /// Whether a job's current run is starting or running. A job that cannot start, or that waits for a retry, is not.
-    public static boolean isRunning(TaskSamples upToDate, ServiceSummary job) {
-        JobRun run = JobRun.of(job, upToDate);
-        if (run.open().isEmpty()) {
-            return !job.spec().stopped() && run.completed() < run.wanted();
-        }
-        return run.open().stream()
-                .anyMatch(task ->
-                        task.running()
-                                ? !task.stranded()
-                                : !task.state().terminal() && run.error().isEmpty());
-    }
-
     /// Whether no task runs because they have failed, rather than because the service was stopped.
     public static boolean hasFailed(TaskSamples upToDate, ServiceSummary service) {
         return service.running() == 0

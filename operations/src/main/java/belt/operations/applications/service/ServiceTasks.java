@@ -68,9 +68,7 @@ public record ServiceTasks(
 
     private long globalSlots(ClusterClient client, NodeIndex nodes) {
         if (bySlot.isEmpty()) {
-            return Convergence.isUpdating(service)
-                            || awaitsNodes(nodes)
-                            || !eligibleHosts(client).isEmpty()
+            return service.isUpdating() || awaitsNodes(nodes) || !eligibleHosts(client).isEmpty()
                     ? -1
                     : 0;
         }
@@ -186,8 +184,7 @@ public record ServiceTasks(
     /// Whether an update is in progress and has not reached every slot.
     boolean hasSlotsToUpdate() {
         ServiceFacts.Counts counts = counts();
-        return Convergence.isUpdating(service)
-                && counts.live() + counts.stranded() + completed() < wanted;
+        return service.isUpdating() && counts.live() + counts.stranded() + completed() < wanted;
     }
 
     boolean isComplete() {
@@ -205,8 +202,7 @@ public record ServiceTasks(
 
     String text() {
         // The slots of a global service lack the nodes that its update has not reached.
-        long total =
-                service.spec().global() && Convergence.isUpdating(service) ? service.desired() : 0;
+        long total = service.spec().global() && service.isUpdating() ? service.desired() : 0;
         return running()
                 + " of "
                 + Math.max(total, wanted)

@@ -49,22 +49,6 @@ public record TaskNodes(Collection<TaskSummary> tasks, NodeIndex nodes) {
                                                                 .toSeconds()))));
     }
 
-    /// The same for a line of progress, which must not change every second, with the node's condition. Empty if no task is slow.
-    String progress(Instant now) {
-        return findSlowest(now)
-                .map(task ->
-                        "; a task is "
-                                + task.stateText()
-                                + " on "
-                                + hostname(task)
-                                + new TaskNodes(List.of(task), nodes)
-                                        .obstacles().stream()
-                                                .findFirst()
-                                                .map(each -> ", which " + each.condition().text())
-                                                .orElse(""))
-                .orElse("");
-    }
-
     private String hostname(TaskSummary task) {
         return nodes.find(task.nodeId()).map(NodeSummary::hostname).orElse(task.nodeId());
     }

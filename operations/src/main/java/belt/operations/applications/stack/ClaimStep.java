@@ -2,7 +2,9 @@ package belt.operations.applications.stack;
 
 import belt.client.ClaimSummary;
 import belt.client.NodeSummary;
+import belt.model.NodeId;
 import belt.model.ServiceVolumes;
+import belt.model.deploy.DeploymentStep;
 import belt.model.placement.VolumeGroup;
 import belt.model.preview.Preview;
 import belt.operations.applications.relocation.Forecast;
@@ -25,10 +27,12 @@ public sealed interface ClaimStep extends StackStep {
             for (ServiceVolumes service : group.services()) {
                 shared = shared.isPresent() ? shared : run.findFirstNode(service.spec());
             }
-            var claims = new ClaimChanges(run.manager());
-            if (claims.reserve(this, shared)) {
-                run.onFailure(() -> claims.release(volume));
-            }
+            run.reservations()
+                    .add(run.manager(), this, shared)
+                    .ifPresent(node ->
+                            run.send(
+                                    new DeploymentStep.ReserveClaim(
+                                            volume, new NodeId(node.id()), false)));
         }
     }
 
@@ -46,7 +50,7 @@ public sealed interface ClaimStep extends StackStep {
 
         @Override
         public void execute(StackRun run) throws InterruptedException {
-            new ClaimChanges(run.manager()).release(claim.volume());
+            run.send(new DeploymentStep.ReleaseClaim(claim.volume()));
         }
 
         @Override
@@ -67,7 +71,11 @@ public sealed interface ClaimStep extends StackStep {
 
         @Override
         public void execute(StackRun run) throws InterruptedException {
-            run.reassign(reassignment);
+            run.send(
+                    new DeploymentStep.ReassignClaims(
+                            reassignment.volumes(),
+                            reassignment.fromId(),
+                            run.idOfNode(reassignment.to())));
         }
     }
 

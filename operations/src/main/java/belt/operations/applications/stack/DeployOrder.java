@@ -93,15 +93,12 @@ final class DeployOrder {
             step.deployed()
                     .map(ServiceSpec::name)
                     .ifPresent(service -> {
-                        List<String> remaining =
-                                deployed.subList(deployed.indexOf(service), deployed.size());
                         for (Dependency dependency : wanted.dependencies(service)) {
                             if (awaited.add(dependency)) {
                                 all.add(
                                         new ServiceStep.Await(
                                                 dependency,
-                                                deployed.contains(dependency.service()),
-                                                remaining));
+                                                deployed.contains(dependency.service())));
                             }
                         }
                     });

@@ -1,8 +1,8 @@
 package belt.operations.applications.stack;
 
-import belt.client.ClusterClient;
 import belt.client.SharedFile;
 import belt.model.FileSpec;
+import belt.model.deploy.DeploymentStep;
 import belt.operations.workspace.plan.Phrase;
 import belt.operations.workspace.plan.PlannedChange;
 import belt.spec.json.SpecCodec;
@@ -19,9 +19,7 @@ public sealed interface FileStep extends StackStep {
 
         @Override
         public void execute(StackRun run) throws InterruptedException {
-            ClusterClient manager = run.manager();
-            String id = manager.files().create(spec);
-            run.onFailure(() -> manager.files().remove(SharedFile.Kind.of(spec.kind()), id));
+            run.send(new DeploymentStep.CreateFile(spec));
         }
 
         @Override
@@ -38,7 +36,7 @@ public sealed interface FileStep extends StackStep {
 
         @Override
         public void execute(StackRun run) throws InterruptedException {
-            run.manager().files().change(file, spec -> spec.withLabels(labels));
+            run.send(new DeploymentStep.RelabelFile(file.id(), labels));
         }
 
         @Override
@@ -55,8 +53,7 @@ public sealed interface FileStep extends StackStep {
 
         @Override
         public void execute(StackRun run) throws InterruptedException {
-            run.keepCreated(); // everything new is deployed by now
-            run.manager().files().remove(file.kind(), file.id());
+            run.send(new DeploymentStep.RemoveFile(file.id()));
         }
     }
 }

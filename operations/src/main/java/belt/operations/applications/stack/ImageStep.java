@@ -2,6 +2,8 @@ package belt.operations.applications.stack;
 
 import belt.client.ServiceSummary;
 import belt.model.ServiceSpec;
+import belt.model.deploy.DeploymentStep;
+import belt.model.state.ImageTags;
 import belt.operations.applications.bind.BindImage;
 import belt.operations.applications.image.ServiceBuild;
 import belt.operations.workspace.plan.Phrase;
@@ -86,7 +88,10 @@ public sealed interface ImageStep extends StackStep {
     record RestoreTags(List<ServiceSpec> specs) implements ImageStep, Bookkeeping {
         @Override
         public void execute(StackRun run) throws InterruptedException {
-            new TagRecorder(run.manager()).restored(specs);
+            List<ImageTags.Entry> tags = new TagRecorder(run.manager()).restored(specs);
+            if (!tags.isEmpty()) {
+                run.send(new DeploymentStep.StoreTags(tags));
+            }
         }
     }
 }

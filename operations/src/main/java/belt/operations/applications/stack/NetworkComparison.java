@@ -58,7 +58,7 @@ record NetworkComparison(StackSpec wanted, LiveStack live) {
     }
 
     private Optional<NetworkSummary> findInterim(NetworkSpec spec) {
-        return NetworkReplacement.findInterim(live.networks(), spec.name());
+        return InterimNetworks.find(live.networks(), spec.name());
     }
 
     /// The proxy follows the services that it routes to.

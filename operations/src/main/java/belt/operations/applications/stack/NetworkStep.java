@@ -1,14 +1,11 @@
 package belt.operations.applications.stack;
 
-import belt.client.ClusterClient;
 import belt.client.NetworkSummary;
-import belt.core.BeltException;
-import belt.core.Deadline;
 import belt.model.NetworkSpec;
+import belt.model.deploy.DeploymentStep;
 import belt.operations.workspace.plan.Phrase;
 import belt.operations.workspace.plan.PlannedChange;
 import belt.spec.json.SpecCodec;
-import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 
@@ -27,9 +24,7 @@ public sealed interface NetworkStep extends StackStep {
 
         @Override
         public void execute(StackRun run) throws InterruptedException {
-            ClusterClient manager = run.manager();
-            String id = manager.networks().create(spec);
-            run.onFailure(() -> manager.networks().remove(id));
+            run.send(new DeploymentStep.CreateNetwork(spec));
         }
 
         @Override
@@ -88,7 +83,13 @@ public sealed interface NetworkStep extends StackStep {
 
         @Override
         public void execute(StackRun run) throws InterruptedException {
-            new NetworkReplacement(run, this).execute();
+            run.send(
+                    new DeploymentStep.ReplaceNetwork(
+                            before.id(),
+                            before.requestedSpec(),
+                            InterimNetworks.specFor(this, run.manager().networks().list()),
+                            spec,
+                            users.stream().map(DeploymentStep.ReplaceNetwork.Group::new).toList()));
         }
 
         @Override
@@ -97,12 +98,7 @@ public sealed interface NetworkStep extends StackStep {
         }
     }
 
-    /// Retries for a while, because tasks that are stopping still use their networks.
     record RemoveNetwork(String id, String name) implements NetworkStep {
-        private static final Duration INTERVAL = Duration.ofMillis(200);
-        private static final Duration TIMEOUT = Duration.ofMinutes(1);
-        private static final Duration NOTICE_DELAY = Duration.ofSeconds(2);
-
         @Override
         public PlannedChange planned() {
             return PlannedChange.remove("network", name, "").binding(id);
@@ -110,37 +106,7 @@ public sealed interface NetworkStep extends StackStep {
 
         @Override
         public void execute(StackRun run) throws InterruptedException {
-            run.keepCreated();
-            remove(run);
-        }
-
-        void remove(StackRun run) throws InterruptedException {
-            Deadline deadline = Deadline.in(TIMEOUT);
-            Deadline notice = Deadline.in(NOTICE_DELAY);
-            while (true) {
-                try {
-                    run.manager().networks().remove(id);
-                    return;
-                } catch (BeltException.NotFound _) {
-                    return; // already removed
-                } catch (BeltException.InvalidInput
-                        | BeltException.Conflict
-                        | BeltException.MissingCredentials // 403: it has active endpoints
-                        | BeltException.OperationFailed e) {
-                    run.checkStop();
-                    if (notice.passed()) {
-                        notice = Deadline.in(TIMEOUT);
-                        run.out()
-                                .say(
-                                        "network "
-                                                + name
-                                                + " is in use: waiting for its tasks to stop");
-                    }
-                    if (!deadline.pause(INTERVAL)) {
-                        throw e;
-                    }
-                }
-            }
+            run.send(new DeploymentStep.RemoveNetwork(id));
         }
     }
 }

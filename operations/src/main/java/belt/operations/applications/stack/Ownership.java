@@ -1,7 +1,6 @@
 package belt.operations.applications.stack;
 
 import belt.model.ServiceSpec;
-import belt.model.setting.RunState;
 import java.util.function.Consumer;
 
 /// How much of an existing service a file controls.
@@ -16,8 +15,7 @@ public sealed interface Ownership permits Ownership.Whole, PartialOwnership {
     /// @param kept receives a few words for each setting that somebody else has made and that stays
     ServiceSpec merge(ServiceSpec live, ServiceSpec file, Consumer<String> kept);
 
-    /// Everything, as with `docker stack deploy`, except autoscaled replicas. The counter that forces new tasks never decreases.
-    /// A stopped service is started, unless the new spec is stopped too.
+    /// Everything, as with `docker stack deploy`.
     record Whole() implements Ownership {
         @Override
         public ServiceSpec initial(ServiceSpec file) {
@@ -26,17 +24,7 @@ public sealed interface Ownership permits Ownership.Whole, PartialOwnership {
 
         @Override
         public ServiceSpec merge(ServiceSpec live, ServiceSpec file, Consumer<String> kept) {
-            RunState state = live.runState();
-            if (file.runState().isRestartOf(state)) {
-                state = state.restart(null);
-            } else if ((state.stopped() && !file.stopped()) || file.runState().isStartOf(state)) {
-                state = state.start();
-            }
-            return file.keepingScaled(live.replicas())
-                    .withRunState(state)
-                    .changeTask(task ->
-                            task.withForceUpdate(
-                                    Math.max(task.forceUpdate(), live.task().forceUpdate())));
+            return file.deployedOver(live);
         }
     }
 }

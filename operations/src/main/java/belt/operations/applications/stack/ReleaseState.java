@@ -8,6 +8,8 @@ import belt.model.Dialect;
 import belt.model.NetworkAttachmentConfig;
 import belt.model.NetworkSpec;
 import belt.model.ServiceSpec;
+import belt.model.TypedResource;
+import belt.model.deploy.DeploymentRequest;
 import belt.model.state.Release;
 import belt.model.state.StackReleases;
 import belt.operations.applications.service.ServiceOutcome;
@@ -26,26 +28,33 @@ import java.util.stream.Stream;
 /// or the version that deployed it.
 ///
 /// @param current the stack as it is
-record ReleaseState(StackReleases stored, Release current) {
-    static final ReleaseState EMPTY = new ReleaseState(StackReleases.NONE, Release.of(List.of()));
+/// @param basis lets the leader tell whether the stack is still in this state
+record ReleaseState(StackReleases stored, Release current, DeploymentRequest.Basis basis) {
+    static final ReleaseState EMPTY =
+            new ReleaseState(
+                    StackReleases.NONE, Release.of(List.of()), DeploymentRequest.Basis.NOTHING);
     private static final int MAX_REMEMBERED = 200;
 
     static ReleaseState read(ClusterClient manager, String stack, LiveStack live) {
-        return of(
-                manager,
-                stack,
-                live,
-                manager.resources().find(StackReleases.KIND, stack).orElse(StackReleases.NONE));
-    }
-
-    static ReleaseState of(
-            ClusterClient manager, String stack, LiveStack live, StackReleases stored) {
+        Optional<TypedResource<StackReleases>> resource =
+                manager.resources().list(StackReleases.KIND, stack).stream()
+                        .filter(each -> each.name().equals(stack))
+                        .findFirst();
+        StackReleases stored = resource.map(TypedResource::value).orElse(StackReleases.NONE);
         LiveStack own = live.of(stack).withoutServices(service -> isOneOff(service.spec()));
+        var basis =
+                new DeploymentRequest.Basis(
+                        resource.map(each -> each.meta().version()).orElse(0L),
+                        own.services().stream()
+                                .collect(
+                                        Collectors.toMap(
+                                                ServiceSummary::id, ServiceSummary::version)));
         if (own.services().isEmpty()
                 && stored.finished()
                 && !stored.currentSaved()
                 && !stored.isExpired()) {
-            return EMPTY; // new, or removed by a client that does not know releases
+            // new, or removed by a client that does not know releases
+            return new ReleaseState(EMPTY.stored, EMPTY.current, basis);
         }
         TaskSamples tasks = ServiceOutcome.tasks(manager, own.services());
         var services = new ArrayList<ServiceSpec>();
@@ -80,7 +89,8 @@ record ReleaseState(StackReleases stored, Release current) {
                         .toList();
         return new ReleaseState(
                 stored,
-                new Release(services, jobs, networks, stored.prerequisites(), "", failed, stopped));
+                new Release(services, jobs, networks, stored.prerequisites(), "", failed, stopped),
+                basis);
     }
 
     static boolean isOneOff(ServiceSpec spec) {
@@ -117,13 +127,6 @@ record ReleaseState(StackReleases stored, Release current) {
                         current.specs().map(ServiceSpec::name).filter(removed::contains))
                 .distinct()
                 .toList();
-    }
-
-    /// Whether another deployment has changed services since an earlier moment.
-    boolean wasDeployedSince(ReleaseState before) {
-        return !(stored.finished() && !stored.running() && stored.equals(before.stored))
-                && (current.specs().count() != before.current.specs().count()
-                        || !before.current.specs().allMatch(this::has));
     }
 
     /// The current release, including the services that `compose down` has removed from it.
@@ -281,7 +284,7 @@ record ReleaseState(StackReleases stored, Release current) {
                 step.prerequisites(),
                 step.skippedJobs(),
                 resumes,
-                /* running= */ true,
+                /* running= */ false,
                 step.project().origin(),
                 remembered());
     }

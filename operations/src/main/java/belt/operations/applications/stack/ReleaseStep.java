@@ -1,17 +1,25 @@
 package belt.operations.applications.stack;
 
+import belt.client.ClusterClient;
+import belt.core.RandomId;
+import belt.model.Dialect;
 import belt.model.ServiceSpec;
+import belt.model.deploy.DeploymentRequest;
+import belt.model.deploy.DeploymentStep;
 import belt.model.state.Release;
+import belt.model.state.StackReleases;
 import belt.operations.access.api.SpecDiff;
 import belt.operations.applications.relocation.Forecast;
 import belt.operations.workspace.plan.Phrase;
 import belt.operations.workspace.plan.PlannedChange;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /// Steps that record or restore a stack's releases.
 public sealed interface ReleaseStep extends StackStep {
-    /// Waits for its turn, and saves the release that the following steps replace.
+    /// Saves the release that the following steps replace.
     ///
     /// @param id identifies the deployment
     /// @param seen the state from which the plan was made
@@ -25,7 +33,41 @@ public sealed interface ReleaseStep extends StackStep {
             implements ReleaseStep, Bookkeeping {
         @Override
         public void execute(StackRun run) throws InterruptedException {
-            run.migrations().awaitTurn(this);
+            StackPlan plan = run.plan();
+            List<String> changed = seen.changedBy(plan);
+            if (changed.isEmpty() && plan.removed().isEmpty() && plan.hasOnlyOneOffs()) {
+                return;
+            }
+            run.beginAs(DeploymentRequest.Kind.DEPLOYMENT, seen.basis(), migrations(plan));
+            if (!changed.isEmpty()) {
+                run.storeReleases(
+                        seen.begin(
+                                changed,
+                                plan.services().map(spec -> run.complete(spec, "")).toList(),
+                                this));
+                run.sendLast(new DeploymentStep.FinishRelease(id));
+            } else if (!seen.stored().finished()
+                    && plan.services().noneMatch(ReleaseState::isOneOff)) {
+                // Repeating a failed deployment can succeed without changing a service.
+                run.sendLast(new DeploymentStep.FinishRelease(seen.stored().deployment()));
+            }
+        }
+
+        /// The jobs that another service waits for. A project's job also counts if the new files no longer define it as one.
+        private List<String> migrations(StackPlan plan) {
+            Set<String> removed = plan.removed();
+            return Stream.concat(stack.services().values().stream(), seen.current().specs())
+                    .filter(spec ->
+                            spec.job()
+                                    && !ReleaseState.isOneOff(spec)
+                                    && BackupSpecs.findVolume(spec).isEmpty())
+                    .filter(spec ->
+                            stack.isAwaitedJob(spec.name())
+                                    || (spec.dialect().has(Dialect.Rule.JOBS_FROM_DEPENDENCIES)
+                                            && removed.contains(spec.name())))
+                    .map(ServiceSpec::name)
+                    .distinct()
+                    .toList();
         }
     }
 
@@ -33,7 +75,25 @@ public sealed interface ReleaseStep extends StackStep {
     record SaveRelease() implements ReleaseStep, Bookkeeping {
         @Override
         public void execute(StackRun run) throws InterruptedException {
-            run.releases().saveCurrent(run.manager());
+            ClusterClient manager = run.manager();
+            ReleaseState state =
+                    ReleaseState.read(
+                            manager,
+                            run.plan().stack(),
+                            new LiveStack(
+                                    manager.networks().list(),
+                                    List.of(),
+                                    manager.services().list()));
+            if (!state.changedBy(run.plan()).isEmpty()) {
+                new TagRecorder(manager).remember(state.current().specs().toList());
+                new ReleaseExpiry(manager, run.out()).run();
+                run.beginAs(DeploymentRequest.Kind.REMOVAL, state.basis(), List.of());
+                run.storeReleases(
+                        state.stored()
+                                .withCurrentSaved(state.latest())
+                                .withRemembered(state.remembered())
+                                .withDeployment(RandomId.next()));
+            }
         }
     }
 
@@ -41,12 +101,28 @@ public sealed interface ReleaseStep extends StackStep {
     record ForgetReleases() implements ReleaseStep, Bookkeeping {
         @Override
         public void execute(StackRun run) throws InterruptedException {
-            run.releases().beginRemoval(run.manager());
+            Set<String> removed = run.plan().removed();
+            if (run.manager().services().list().stream()
+                    .filter(service -> LiveStack.belongs(service.labels(), run.plan().stack()))
+                    .allMatch(service -> removed.contains(service.name()))) {
+                run.beginAs(DeploymentRequest.Kind.REMOVAL, null, List.of());
+                run.send(new DeploymentStep.StoreReleases(null));
+            }
         }
     }
 
-    /// Makes the previous release the current one, once the following steps have succeeded.
-    record RestoreRelease(String stack, ReleaseState seen) implements ReleaseStep {
+    /// Stops a running adoption, or undoes an unfinished one.
+    record UndoAdoption() implements ReleaseStep, Bookkeeping {
+        @Override
+        public void execute(StackRun run) {
+            run.beginAs(DeploymentRequest.Kind.REMOVAL, null, List.of());
+            run.send(new DeploymentStep.UndoAdoption());
+        }
+    }
+
+    /// Makes the previous release the current one, once the following steps have succeeded. Until then it stays stored, so repeating a failed
+    /// rollback completes it.
+    record RestoreRelease(String id, String stack, ReleaseState seen) implements ReleaseStep {
         @Override
         public PlannedChange planned() {
             return PlannedChange.update(
@@ -55,7 +131,12 @@ public sealed interface ReleaseStep extends StackStep {
 
         @Override
         public void execute(StackRun run) throws InterruptedException {
-            run.releases().beginRollback(run.manager(), seen);
+            StackReleases begun = seen.stored().withDeployment(id).withFinished(false);
+            run.beginAs(DeploymentRequest.Kind.ROLLBACK, seen.basis(), List.of());
+            run.send(new DeploymentStep.StoreReleases(begun));
+            run.sendLast(
+                    new DeploymentStep.StoreReleases(
+                            begun.rolledBack().withRemembered(seen.remembered())));
         }
 
         @Override

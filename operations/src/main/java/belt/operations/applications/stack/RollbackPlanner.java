@@ -4,6 +4,7 @@ import belt.client.ClusterClient;
 import belt.client.NetworkSummary;
 import belt.client.ServiceSummary;
 import belt.core.BeltException;
+import belt.core.RandomId;
 import belt.model.Dialect;
 import belt.model.FileKind;
 import belt.model.NetworkAttachmentConfig;
@@ -68,7 +69,7 @@ public final class RollbackPlanner {
         StackSpec wanted = replacingFilesOfJobs(restored(release, state.stored()));
         var steps = new ArrayList<StackStep>();
         steps.add(Images.inspectionOfRelease(wanted, live));
-        steps.add(new ReleaseStep.RestoreRelease(stack, state));
+        steps.add(new ReleaseStep.RestoreRelease(RandomId.next(), stack, state));
         steps.add(
                 new ImageStep.RestoreTags(
                         release.specs()

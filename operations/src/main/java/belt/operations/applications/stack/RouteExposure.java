@@ -12,7 +12,6 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /// Applies {@link RouteComparison} to the steps of a plan, and asks for consent.
@@ -61,15 +60,7 @@ public final class RouteExposure {
 
     /// Orders services so that a protected route outlasts the routes that would receive its requests.
     public static Comparator<ServiceSummary> removalOrder() {
-        return Comparator.comparing(
-                service ->
-                        hasProtectedRoute(service.spec())
-                                ? service.spec().routes().stream().min(RouteComparison.PRECEDENCE)
-                                : Optional.<Route>empty(),
-                (one, other) ->
-                        one.isPresent() && other.isPresent()
-                                ? RouteComparison.PRECEDENCE.compare(one.get(), other.get())
-                                : Boolean.compare(one.isPresent(), other.isPresent()));
+        return Comparator.comparing(ServiceSummary::spec, RouteComparison.REMOVAL_ORDER);
     }
 
     public static boolean hasProtectedRoute(ServiceSpec service) {

@@ -1,19 +1,15 @@
 package belt.operations.applications.stack;
 
-import belt.client.ClusterClient;
 import belt.client.PublishedPort;
 import belt.client.ServiceSummary;
-import belt.core.BeltException;
-import belt.model.ContainerReuse;
-import belt.model.PortConfig;
-import belt.model.PublishMode;
+import belt.model.ServiceId;
 import belt.model.ServiceSpec;
+import belt.model.deploy.DeploymentStep;
+import belt.model.deploy.Expectation;
 import belt.model.placement.HostGroups;
 import belt.operations.access.api.SpecDiff;
 import belt.operations.applications.relocation.Forecast;
 import belt.operations.applications.service.Dependency;
-import belt.operations.applications.service.JobStart;
-import belt.operations.applications.service.ResourceKind;
 import belt.operations.workspace.plan.Phrase;
 import belt.operations.workspace.plan.PlannedChange;
 import java.util.List;
@@ -60,18 +56,14 @@ public sealed interface ServiceStep extends StackStep {
 
         @Override
         public void execute(StackRun run) throws InterruptedException {
-            ClusterClient manager = run.manager();
             ServiceSpec placed =
                     run.findFirstNode(spec)
                             .map(node ->
                                     spec.withSettings(spec.settings().withFirstNode(node.id())))
                             .orElse(spec);
-            String id =
-                    manager.services()
-                            .create(
-                                    ResourceKind.withFileIds(manager, run.complete(placed, "")),
-                                    run.login(spec));
-            run.onFailure(() -> manager.services().remove(id));
+            run.send(
+                    new DeploymentStep.CreateService(
+                            run.withLogin(run.complete(placed, ""), spec)));
             run.noteCreated(spec);
         }
 
@@ -96,17 +88,7 @@ public sealed interface ServiceStep extends StackStep {
 
         @Override
         public void execute(StackRun run) throws InterruptedException {
-            run.manager()
-                    .services()
-                    .change(
-                            id,
-                            spec ->
-                                    spec.withPorts(
-                                            spec.ports().stream().filter(this::stays).toList()));
-        }
-
-        private boolean stays(PortConfig port) {
-            return port.mode() == PublishMode.HOST || !ports.contains(PublishedPort.of(port).key());
+            run.send(new DeploymentStep.ReleasePorts(new ServiceId(id), ports));
         }
     }
 
@@ -139,24 +121,17 @@ public sealed interface ServiceStep extends StackStep {
 
         @Override
         public void execute(StackRun run) throws InterruptedException {
-            run.migrations().awaitEnd(spec);
-            ClusterClient manager = run.manager();
             if (HostGroups.mayFormGroup(spec)) {
                 var _ = run.findFirstNode(spec); // warns if data keeps its group apart
             }
-            ServiceSpec wanted = ResourceKind.withFileIds(manager, file);
             run.keepGuardsOf(spec);
-            manager.services()
-                    .change(
-                            id,
-                            live -> {
-                                BackupSpecs.findPasswordWarning(live, spec)
-                                        .ifPresent(run.out()::warnOnce);
-                                return Reconciler.reconcile(
-                                                live, run.complete(wanted, live.image()), ownership)
-                                        .spec();
-                            },
-                            run.login(spec));
+            ServiceSpec live = run.live(id);
+            BackupSpecs.findPasswordWarning(live, spec).ifPresent(run.out()::warnOnce);
+            ServiceSpec merged =
+                    Reconciler.reconcile(live, run.complete(file, live.image()), ownership).spec();
+            run.send(
+                    new DeploymentStep.UpdateService(
+                            new ServiceId(id), run.withLogin(merged, spec)));
         }
 
         @Override
@@ -185,19 +160,17 @@ public sealed interface ServiceStep extends StackStep {
 
         @Override
         public void execute(StackRun run) throws InterruptedException {
-            run.keepCreated();
-            boolean replaced = false;
-            for (var each : before.entrySet()) {
-                ServiceSpec now = run.manager().services().require(each.getKey().service()).spec();
-                if (!ContainerReuse.isSameDefinition(each.getValue(), now)) {
-                    new Await(each.getKey(), true, List.of(name)).execute(run);
-                    replaced = true;
-                }
-            }
-            if (replaced) {
-                run.manager().services().change(name, ServiceSpec::restarted);
-                run.await(new Dependency(name, Dependency.Condition.SERVICE_UP, true), true);
-            }
+            before.forEach((dependency, spec) -> {
+                run.send(new DeploymentStep.SkipUnlessReplaced(List.of(spec), 1));
+                run.send(
+                        new DeploymentStep.Await(
+                                List.of(dependency.expectation(true)), dependency.required()));
+            });
+            run.send(new DeploymentStep.SkipUnlessReplaced(List.copyOf(before.values()), 2));
+            run.send(new DeploymentStep.RestartService(run.idOf(name)));
+            run.send(
+                    new DeploymentStep.Await(
+                            List.of(new Expectation(name, Expectation.Goal.UP, true)), true));
         }
     }
 
@@ -210,18 +183,12 @@ public sealed interface ServiceStep extends StackStep {
 
         @Override
         public void execute(StackRun run) throws InterruptedException {
-            ClusterClient manager = run.manager();
-            // another command may have started it since the plan was made
-            if (JobStart.hasFailed(manager, manager.services().require(job.id()))) {
-                JobStart.start(manager, job);
-            }
+            run.send(new DeploymentStep.RerunJob(new ServiceId(job.id())));
         }
     }
 
     /// @param changed whether the plan deploys the awaited service
-    /// @param remaining the services that the plan deploys afterwards; the first one needs the dependency
-    record Await(Dependency dependency, boolean changed, List<String> remaining)
-            implements ServiceStep {
+    record Await(Dependency dependency, boolean changed) implements ServiceStep {
         @Override
         public PlannedChange planned() {
             return PlannedChange.of(PlannedChange.Action.WAIT, "wait", "", dependency.planned())
@@ -230,39 +197,9 @@ public sealed interface ServiceStep extends StackStep {
 
         @Override
         public void execute(StackRun run) throws InterruptedException {
-            run.keepCreated(); // a service that fails stays, with its logs
-            try {
-                run.await(dependency, changed);
-            } catch (BeltException.OperationFailed | BeltException.StillRunning e) {
-                if (dependency.required()
-                        && !(e instanceof BeltException.OperationFailed && canSkip(run))) {
-                    throw e.withDetail(
-                            e.detail().map(detail -> detail + "\n").orElse("")
-                                    + "not deployed: "
-                                    + String.join(", ", remaining));
-                }
-                run.out()
-                        .warn(
-                                remaining.getFirst()
-                                        + " continues without "
-                                        + dependency.service()
-                                        + ": "
-                                        + e.getMessage());
-            }
-        }
-
-        /// A plain dependency only orders the start, so the loss of its node does not block updates of existing services. It still blocks
-        /// jobs, which may have only one attempt.
-        private boolean canSkip(StackRun run) throws InterruptedException {
-            return !changed
-                    && (dependency.condition() == Dependency.Condition.SERVICE_STARTED
-                            || dependency.condition() == Dependency.Condition.SERVICE_UP)
-                    && run.isNodeDown(dependency.service())
-                    && run.manager().services().list().stream()
-                            .filter(each -> !each.isJob())
-                            .map(ServiceSummary::name)
-                            .toList()
-                            .containsAll(remaining);
+            run.send(
+                    new DeploymentStep.Await(
+                            List.of(dependency.expectation(changed)), dependency.required()));
         }
     }
 
@@ -274,7 +211,7 @@ public sealed interface ServiceStep extends StackStep {
 
         @Override
         public void execute(StackRun run) throws InterruptedException {
-            run.manager().services().remove(id);
+            run.send(new DeploymentStep.RemoveService(new ServiceId(id)));
         }
 
         @Override

@@ -4,6 +4,7 @@ import belt.client.ClusterClient;
 import belt.client.ServiceSummary;
 import belt.core.BeltException;
 import belt.core.StackLabel;
+import belt.model.Deployment;
 import belt.model.NetworkSpec;
 import belt.model.ServiceSpec;
 import belt.model.ServiceVolumes;
@@ -104,29 +105,52 @@ public record StackPlan(String stack, List<StackStep> steps) implements Plan<Sta
                 .toList();
     }
 
-    /// If the cluster refuses an object, the objects created so far are removed, so that a new stack exists completely or not at all.
+    /// Builds and uploads, and collects the steps for the leader in the run.
     @Override
     public void execute(StackRun run) throws InterruptedException {
-        try {
-            executeSteps(run);
-        } catch (BeltException | InterruptedException e) {
-            run.recordFailure(this, e);
-            throw e;
+        run.begin(this);
+        // Nodes and containers may have changed since the plan was checked.
+        checkWriters(run.manager(), run.out(), List.of());
+        for (StackStep step : steps) {
+            run.checkStop();
+            step.execute(run);
         }
     }
 
-    /// Makes rollbacks skip the state that this plan has left, and adds the failure to the history.
-    public void recordFailure(Apis apis, Reporter out, Exception cause)
-            throws InterruptedException {
-        if (cause instanceof BeltException.Unreachable
-                || (findRelease().isEmpty() && !isRollback())) {
+    /// How the history names this plan's changes; empty if it is neither a deployment nor a rollback.
+    Optional<Deployment> identity() {
+        return steps.stream()
+                .flatMap(step ->
+                        switch (step) {
+                            case ReleaseStep.RecordRelease release ->
+                                    Stream.of(new Deployment(stack, release.id(), false));
+                            case ReleaseStep.RestoreRelease release ->
+                                    Stream.of(new Deployment(stack, release.id(), true));
+                            default -> Stream.<Deployment>empty();
+                        })
+                .findFirst();
+    }
+
+    boolean hasOnlyOneOffs() {
+        return services().findAny().isPresent() && services().allMatch(ReleaseState::isOneOff);
+    }
+
+    /// Tells the leader about a failure that it has not seen. Rollbacks then skip the state that this plan has left.
+    public void recordFailure(Apis apis, Exception cause) throws InterruptedException {
+        Deployment deployment = identity().orElse(null);
+        if (deployment == null || hasOnlyOneOffs() || cause instanceof BeltException.Unreachable) {
             return;
         }
         try {
-            new ReleaseRecorder(out, this).fail(apis.recentManager());
+            apis.recentManager().system().recordFailure(deployment);
         } catch (BeltException e) {
             cause.addSuppressed(e);
         }
+    }
+
+    /// Whether its steps still apply when the stack has changed.
+    public boolean isRemoval() {
+        return steps.stream().anyMatch(ReleaseStep.SaveRelease.class::isInstance);
     }
 
     Optional<ReleaseStep.RecordRelease> findRelease() {
@@ -134,29 +158,6 @@ public record StackPlan(String stack, List<StackStep> steps) implements Plan<Sta
                 .filter(ReleaseStep.RecordRelease.class::isInstance)
                 .map(ReleaseStep.RecordRelease.class::cast)
                 .findFirst();
-    }
-
-    private void executeSteps(StackRun run) throws InterruptedException {
-        run.begin(this);
-        // Nodes and containers may have changed since the plan was checked.
-
-        checkWriters(run.manager(), run.out(), List.of());
-        try {
-            for (StackStep step : steps) {
-                run.checkStop();
-                if (step.changes()) {
-                    run.requireLatest();
-                }
-                step.execute(run);
-            }
-        } catch (BeltException.InvalidInput
-                | BeltException.Conflict
-                | BeltException.OperationFailed e) {
-            throw run.undo(e);
-        } finally {
-            run.keepCreated();
-        }
-        run.releases().finish(run.manager());
     }
 
     @Override

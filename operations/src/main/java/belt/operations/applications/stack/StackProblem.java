@@ -15,6 +15,9 @@ public enum StackProblem implements ProblemCode {
             "stack.several-writers", "Keep one replica, or allow the replicas to share the volume"),
     CONCURRENT("stack.concurrent-deployment", "Check belt history, then run the command again"),
     OUTDATED("stack.plan-outdated", "Run the command again to make a new plan"),
+    CANCELED(
+            "stack.deployment-canceled",
+            "Deploy again, or return to the previous release with belt stack rollback"),
     MIGRATING(
             "stack.migration-running",
             "Deploy again when the job has finished, or increase --timeout"),

@@ -5,52 +5,51 @@ import belt.client.NodeSummary;
 import belt.client.ServiceSummary;
 import belt.client.TaskGroup;
 import belt.core.BeltException;
+import belt.core.RandomId;
 import belt.core.Secret;
 import belt.core.StopRequest;
+import belt.model.Deployment;
+import belt.model.NodeId;
+import belt.model.ServiceId;
 import belt.model.ServiceSpec;
+import belt.model.deploy.DeploymentRequest;
+import belt.model.deploy.DeploymentStep;
+import belt.model.deploy.Expectation;
+import belt.model.deploy.TimeLimit;
 import belt.model.exposure.RouteComparison;
 import belt.model.image.ClusterImage;
 import belt.model.image.ImageName;
 import belt.model.placement.HostGroups;
-import belt.model.preview.Preview;
+import belt.model.state.StackReleases;
 import belt.operations.access.api.Apis;
-import belt.operations.access.api.Polling;
 import belt.operations.applications.bind.BindImage;
 import belt.operations.applications.image.ImageBuilds;
 import belt.operations.applications.image.ImageDelivery;
 import belt.operations.applications.image.ImageInspector;
 import belt.operations.applications.image.ServiceBuild;
-import belt.operations.applications.relocation.ClaimReassigner;
-import belt.operations.applications.service.Convergence;
-import belt.operations.applications.service.Dependency;
 import belt.operations.workspace.invocation.Reporter;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// What the steps of a {@link StackPlan} act on, and what they pass to later steps: the digests of images, and how to undo their changes.
-/// Not thread-safe.
+/// Prepares the steps of a {@link StackPlan} for the leader: builds, uploads and inspects images, and completes the specs with what that
+/// has found. Not thread-safe.
 public final class StackRun {
     private final Apis apis;
     private final Reporter out;
     private final StopRequest stop;
-    private final Polling polling;
-    private final Convergence convergence;
     private final Images images;
     private final ImageDelivery delivery;
     private final ImageBuilds builds;
-    private final Deque<Runnable> undo = new ArrayDeque<>();
-    private final List<ServiceSpec> createdServices = new ArrayList<>();
     private boolean keepsProtected;
 
     /// The images whose digests were unknown when the plan was made, by name.
@@ -62,48 +61,125 @@ public final class StackRun {
     /// The services whose images need no further inspection.
     private final Set<String> inspected = new HashSet<>();
 
-    private StackPlan current = new StackPlan("", List.of());
     private @Nullable DataChanges dataChanges;
-    private @Nullable ReleaseRecorder releases;
-    private @Nullable FirstNodes firstNodes;
+    private StackPlan current = new StackPlan("", List.of());
+    private Draft draft = new Draft();
+
+    /// What belongs to the current plan.
+    private static final class Draft {
+        final List<DeploymentStep> steps = new ArrayList<>();
+        final List<DeploymentStep> last = new ArrayList<>();
+        final List<ServiceSpec> protectedServices = new ArrayList<>();
+        final ClaimReservations reservations = new ClaimReservations();
+        DeploymentRequest.Kind kind = DeploymentRequest.Kind.OTHER;
+        DeploymentRequest.@Nullable Basis basis;
+        List<String> migrations = List.of();
+        @Nullable FirstNodes firstNodes;
+        @Nullable List<ServiceSummary> live;
+    }
 
     public StackRun(
             Apis apis,
             Reporter out,
             StopRequest stop,
-            Polling polling,
-            Convergence convergence,
             Images images,
             ImageDelivery delivery,
             ImageBuilds builds) {
         this.apis = apis;
         this.out = out;
         this.stop = stop;
-        this.polling = polling;
-        this.convergence = convergence;
         this.images = images;
         this.delivery = delivery;
         this.builds = builds;
     }
 
     ClusterClient manager() throws InterruptedException {
-        ClusterClient client = apis.recentManager();
-        return releases == null ? client : releases.attribute(client);
+        return apis.recentManager();
     }
 
     void begin(StackPlan plan) {
         current = plan;
-        firstNodes = null;
-
-        releases = new ReleaseRecorder(out, plan);
+        draft = new Draft();
     }
 
-    MigrationWait migrations() {
-        return new MigrationWait(this, current, polling);
+    StackPlan plan() {
+        return current;
     }
 
-    public void recordFailure(StackPlan plan, Exception cause) throws InterruptedException {
-        plan.recordFailure(apis, out, cause);
+    void beginAs(
+            DeploymentRequest.Kind kind,
+            DeploymentRequest.@Nullable Basis basis,
+            List<String> migrations) {
+        draft.kind = kind;
+        draft.basis = basis;
+        draft.migrations = migrations;
+    }
+
+    /// Adds a step for the leader.
+    public void send(DeploymentStep step) {
+        draft.steps.add(step);
+    }
+
+    /// Adds a step that follows all others.
+    void sendLast(DeploymentStep step) {
+        draft.last.add(step);
+    }
+
+    void storeReleases(StackReleases releases) {
+        StackReleases bounded = releases.bounded();
+        if (bounded.earlier().isEmpty() && !releases.earlier().isEmpty()) {
+            out.warnOnce(
+                    "this deployment of stack %s cannot be rolled back: its specs exceed %d bytes"
+                            .formatted(current.stack(), StackReleases.MAX_BYTES));
+        }
+        send(new DeploymentStep.StoreReleases(bounded));
+    }
+
+    /// The request for the plan that was executed last.
+    public DeploymentRequest request(List<Expectation> verification, TimeLimit limit) {
+        return new DeploymentRequest(
+                current.identity().map(Deployment::id).orElseGet(RandomId::next),
+                current.stack(),
+                draft.kind,
+                draft.basis,
+                draft.migrations,
+                Stream.concat(draft.steps.stream(), draft.last.stream()).toList(),
+                verification,
+                limit);
+    }
+
+    /// A service as it is after the builds.
+    ServiceSpec live(String id) throws InterruptedException {
+        return findLive(service -> service.id().equals(id)).spec();
+    }
+
+    ServiceId idOf(String service) throws InterruptedException {
+        return new ServiceId(findLive(each -> each.name().equals(service)).id());
+    }
+
+    private ServiceSummary findLive(Predicate<ServiceSummary> selected)
+            throws InterruptedException {
+        if (draft.live == null) {
+            draft.live = manager().services().list();
+        }
+        return draft.live.stream()
+                .filter(selected)
+                .findFirst()
+                .orElseThrow(() ->
+                        new BeltException.Conflict(
+                                        StackProblem.OUTDATED,
+                                        "another command has removed a service since this one made its plan")
+                                .withRemedy("belt history"));
+    }
+
+    NodeId idOfNode(String name) throws InterruptedException {
+        ClusterClient manager = manager();
+        return new NodeId(
+                apis.findNode(manager, name).orElseGet(() -> manager.nodes().require(name)).id());
+    }
+
+    ClaimReservations reservations() {
+        return draft.reservations;
     }
 
     /// Asks now, and again before a plan changes its stack if an image that was inspected later has other volumes.
@@ -116,28 +192,6 @@ public final class StackRun {
         }
     }
 
-    /// The recorder of the plan that is being executed.
-    ReleaseRecorder releases() {
-        return Objects.requireNonNull(releases);
-    }
-
-    /// @throws BeltException.Conflict if another deployment of the stack has taken over
-    void requireLatest() throws InterruptedException {
-        if (releases().isSuperseded(manager())) {
-            keepCreated(); // the other deployment may use them
-            throw releases().concurrent();
-        }
-    }
-
-    /// The names of the services that the current plan creates or updates.
-    List<String> deployed() {
-        return StackPlan.deployed(current.steps());
-    }
-
-    Polling polling() {
-        return polling;
-    }
-
     Images images() {
         return images;
     }
@@ -148,18 +202,6 @@ public final class StackRun {
 
     void checkStop() throws InterruptedException {
         stop.check();
-    }
-
-    void await(Dependency dependency, boolean changed) throws InterruptedException {
-        convergence.await(dependency, changed);
-    }
-
-    boolean isNodeDown(String service) throws InterruptedException {
-        return convergence.isNodeDown(service);
-    }
-
-    void reassign(Preview.Reassignment reassignment) throws InterruptedException {
-        new ClaimReassigner(apis, out, convergence).run(List.of(reassignment));
     }
 
     void build(ServiceBuild build) throws InterruptedException {
@@ -298,8 +340,8 @@ public final class StackRun {
         if (!HostGroups.appliesTo(spec) || !spec.settings().firstNode().isEmpty()) {
             return Optional.empty();
         }
-        if (firstNodes == null) {
-            firstNodes =
+        if (draft.firstNodes == null) {
+            draft.firstNodes =
                     new FirstNodes(
                             manager(),
                             current.steps().stream()
@@ -308,21 +350,13 @@ public final class StackRun {
                                     .toList(),
                             out::warnOnce);
         }
-        return firstNodes.find(spec.name());
+        return draft.firstNodes.find(spec.name());
     }
 
-    Secret login(ServiceSpec spec) throws InterruptedException {
-        return images.logins().forService(manager(), spec);
-    }
-
-    /// Registers the removal of an object that a step has created.
-    void onFailure(Runnable removal) {
-        undo.push(removal);
-    }
-
-    /// The objects created so far stay, even if a later step fails.
-    void keepCreated() {
-        undo.clear();
+    /// @param planned has the image as the files name it
+    ServiceSpec withLogin(ServiceSpec spec, ServiceSpec planned) throws InterruptedException {
+        Secret login = images.logins().forService(manager(), planned);
+        return spec.withRegistryAuth(login.reveal().isEmpty() ? null : login);
     }
 
     /// For plans that leave a protected route missing for a while. Removing the route's new service after a failure would reopen the gap.
@@ -331,35 +365,19 @@ public final class StackRun {
     }
 
     void noteCreated(ServiceSpec service) {
-        createdServices.add(service);
-        if (keepsProtected && RouteExposure.hasProtectedRoute(service)) {
-            keepCreated();
+        if (RouteExposure.hasProtectedRoute(service)) {
+            draft.protectedServices.add(service);
+            if (keepsProtected) {
+                send(new DeploymentStep.KeepCreated());
+            }
         }
     }
 
     /// A failure does not revert an update, so the new services must stay if they keep a protected path from the updated one.
     void keepGuardsOf(ServiceSpec updated) {
-        if (createdServices.stream().anyMatch(each -> RouteComparison.needsGuard(updated, each))) {
-            keepCreated();
-        }
-    }
-
-    /// Removes the created objects, and adds the result to the problem's detail.
-    BeltException undo(BeltException problem) {
-        if (undo.isEmpty()) {
-            return problem;
-        }
-        String known = problem.detail().map(detail -> detail + "\n").orElse("");
-        try {
-            while (!undo.isEmpty()) {
-                undo.pop().run();
-            }
-            return problem.withDetail(
-                    known + "the objects that this command created have been removed");
-        } catch (BeltException e) {
-            problem.addSuppressed(e);
-            return problem.withDetail(
-                    known + "the stack remains partially deployed: " + e.getMessage());
+        if (draft.protectedServices.stream()
+                .anyMatch(each -> RouteComparison.needsGuard(updated, each))) {
+            send(new DeploymentStep.KeepCreated());
         }
     }
 }

@@ -68,14 +68,21 @@ public record TagRecorder(ClusterClient manager) {
                         stored -> Optional.of(stored.orElse(ImageTags.NONE).with(entry)));
     }
 
-    /// Reverts the pulls of these tags. Other services keep the images that they have.
-    void restored(Collection<ServiceSpec> specs) {
-        change(
-                specs.stream().filter(KnownImages::isRemembered).toList(),
-                (tags, spec) ->
+    /// The entries that revert the pulls of these tags. Other services keep the images that they have.
+    List<ImageTags.Entry> restored(Collection<ServiceSpec> specs) {
+        List<ServiceSpec> tagged = specs.stream().filter(KnownImages::isRemembered).toList();
+        ImageTags tags =
+                tagged.isEmpty()
+                        ? ImageTags.NONE
+                        : manager.resources()
+                                .find(ImageTags.KIND, ImageTags.NAME)
+                                .orElse(ImageTags.NONE);
+        return tagged.stream()
+                .map(spec ->
                         KnownImages.isResolved(spec)
                                 ? entry(spec, current(tags, spec).pulledAt(), Stream.empty())
-                                : absent(spec, current(tags, spec).pulledAt(), Stream.empty()));
+                                : absent(spec, current(tags, spec).pulledAt(), Stream.empty()))
+                .toList();
     }
 
     /// The next deployment with one of these services' tags asks the registry.

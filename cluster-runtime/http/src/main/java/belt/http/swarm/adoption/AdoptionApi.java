@@ -1,7 +1,6 @@
 package belt.http.swarm.adoption;
 
 import belt.core.BeltException;
-import belt.core.json.JsonObject;
 import belt.http.json.JsonBodies;
 import belt.http.server.ApiHandler;
 import belt.http.server.Exchange;
@@ -11,12 +10,11 @@ import belt.model.AdoptionRequest;
 import belt.model.ServiceSpec;
 import belt.model.image.ClusterImage;
 import belt.spec.ApiError;
-import belt.spec.json.ServiceSpecJson;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
 
-/// `/belt/v1/adoptions`: this node's part of the adoption of a Compose project. Only administrators may use it.
+/// `/belt/v1/adoptions`: stores the images of a Compose project that is about to be adopted. Only administrators may use it.
 public final class AdoptionApi {
 
     /// The agent's `NodeAdoptions` documents the operations.
@@ -49,7 +47,7 @@ public final class AdoptionApi {
 
     /// Adds the routes. The result also refuses containers of Docker Compose for adopted projects.
     public ApiHandler extend(Router router) {
-        router.on("POST", "/belt/v1/adoptions/{project}/{action}", this::answer);
+        router.on("POST", "/belt/v1/adoptions/{project}/image", this::answer);
         return exchange -> {
             if (exchange.method().equals("POST") && exchange.path().equals("/containers/create")) {
                 String project = projectOf(exchange.body(MAX_BODY_BYTES));
@@ -76,57 +74,33 @@ public final class AdoptionApi {
         }
     }
 
+    /// Whether Docker Compose allows this name. Nodes use it as a file name.
+    public static boolean isProject(String name) {
+        return name.matches("[a-z0-9][a-z0-9_-]*");
+    }
+
     private void answer(Exchange exchange, List<String> parts)
             throws IOException, InterruptedException {
-        String project = parts.getFirst();
-        if (!project.matches("[a-z0-9][a-z0-9_-]*")) {
-            throw ApiError.badRequest("'" + project + "' is not a valid project name");
-        }
-        String action = parts.getLast();
-        if (!List.of("image", "prepare", "files", "stop", "finish", "undo").contains(action)) {
-            throw ApiError.notFound("page not found");
-        }
         ProgressReply.of(
                 exchange,
                 (body, _) -> {
                     try {
-                        return run(
-                                project, action, JsonBodies.parse(body.readNBytes(MAX_BODY_BYTES)));
+                        return storeImage(
+                                JsonBodies.parse(body.readNBytes(MAX_BODY_BYTES)).text("ID"));
                     } catch (IOException e) {
                         throw new UncheckedIOException(e);
                     }
                 },
                 (json, digest) -> {
                     json.flag("Done", true);
-                    json.textIfAny("Digest", digest);
+                    json.text("Digest", digest);
                 });
     }
 
-    /// @return the digest of a stored image; otherwise empty
-    private String run(String project, String action, JsonObject body) throws InterruptedException {
-        switch (action) {
-            case "prepare" -> node.prepare(project, request(body));
-            case "files" -> node.recordFiles(ServiceSpecJson.read(body));
-            case "stop" -> node.stop(project);
-            case "finish" -> node.finish(project);
-            case "undo" -> node.undo(project);
-            default -> {
-                String image = body.text("ID");
-                if (!ClusterImage.isDigest(image)) {
-                    throw ApiError.badRequest("'" + image + "' is not an image ID");
-                }
-                return node.storeImage(image);
-            }
+    private String storeImage(String id) throws InterruptedException {
+        if (!ClusterImage.isDigest(id)) {
+            throw ApiError.badRequest("'" + id + "' is not an image ID");
         }
-        return "";
-    }
-
-    private static AdoptionRequest request(JsonObject body) {
-        return new AdoptionRequest(
-                body.objects("Stages").stream()
-                        .map(stage -> new AdoptionRequest.Stage(stage.texts("Containers")))
-                        .toList(),
-                body.textMap("Binds"),
-                body.textMap("Anonymous"));
+        return node.storeImage(id);
     }
 }

@@ -18,11 +18,30 @@ import java.util.stream.Collectors;
 
 /// Validates the releases that a client stores. An admin may restore them later, so other roles can only store specs that the cluster has
 /// already accepted: those of current services, and those that the stack's releases contain.
-final class ReleaseCheck {
+public final class ReleaseCheck {
     private ReleaseCheck() {}
 
-    static void check(Store store, ClientRole role, StoredResource resource) {
+    /// Only the leader begins a deployment. Clients may shrink the releases of removed projects.
+    static void checkWrite(Store store, ClientRole role, StoredResource resource) {
         StackReleases releases = StackReleases.KIND.decode(resource);
+        if (releases.running()
+                || store.read(view -> view.find(StackReleases.KIND, resource.name()))
+                        .filter(stored ->
+                                !releases.deployment().isEmpty()
+                                        && !releases.deployment().equals(stored.deployment()))
+                        .isPresent()) {
+            throw outdatedClient();
+        }
+        check(store, role, resource.name(), releases);
+    }
+
+    static ApiError outdatedClient() {
+        return new ApiError(
+                403,
+                "this cluster runs its deployments itself, and this version of belt is too old to submit one: install the version of the managers");
+    }
+
+    public static void check(Store store, ClientRole role, String stack, StackReleases releases) {
         if (releases.earlier().size() > StackReleases.MAX_RELEASES) {
             throw ApiError.badRequest(
                     "a stack keeps at most %d releases, not %d"
@@ -32,7 +51,7 @@ final class ReleaseCheck {
             throw ApiError.badRequest("a release must not contain registry credentials");
         }
         if (!role.has(ResourceAccess.Level.ADMIN)) {
-            store.read(view -> findUnknown(view, resource.name(), releases))
+            store.read(view -> findUnknown(view, stack, releases))
                     .ifPresent(spec ->
                             role.require(
                                     ResourceAccess.Level.ADMIN,

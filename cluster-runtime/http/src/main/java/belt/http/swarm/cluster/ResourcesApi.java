@@ -16,6 +16,7 @@ import belt.model.ResourceType;
 import belt.model.StoredResource;
 import belt.model.dns.DnsSettings;
 import belt.model.health.AlertReceiver;
+import belt.model.state.OpenAdoption;
 import belt.model.state.OperationRecord;
 import belt.model.state.ResourceTypes;
 import belt.model.state.SecretForm;
@@ -89,6 +90,9 @@ public final class ResourcesApi {
             Exchange exchange, List<String> parts, LocalNode.Standing.Leading leading)
             throws IOException, InterruptedException {
         ResourceType<?> type = requireType(parts);
+        if (type.equals(OpenAdoption.KIND)) {
+            throw ReleaseCheck.outdatedClient();
+        }
         ClientRole.of(exchange, leading.store())
                 .require(type.access().write(), "writing " + type.name() + " resources");
         long version = Requests.version(exchange, "resource");
@@ -97,7 +101,8 @@ public final class ResourcesApi {
                 new StoredResource(type.name(), parts.getLast(), Meta.NEW, bytes(body, "Payload"));
         validate(type, resource);
         if (type.equals(StackReleases.KIND)) {
-            ReleaseCheck.check(leading.store(), ClientRole.of(exchange, leading.store()), resource);
+            ReleaseCheck.checkWrite(
+                    leading.store(), ClientRole.of(exchange, leading.store()), resource);
         }
         Bytes secret = bytes(body, "Secret");
         boolean hasSecret =

@@ -46,7 +46,7 @@ public final class HistoryApi {
                 gate.onLeader((exchange, _, leading) -> recordFailure(exchange, leading)));
     }
 
-    /// Only the client knows how its deployment has ended.
+    /// For failures that only the client sees, such as that of a build.
     private static void recordFailure(Exchange exchange, LocalNode.Standing.Leading leading)
             throws IOException {
         if (Optional.ofNullable(exchange.header(Deployment.HEADER))

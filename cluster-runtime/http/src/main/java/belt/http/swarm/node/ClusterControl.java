@@ -29,6 +29,9 @@ import belt.model.StoredResource;
 import belt.model.Task;
 import belt.model.TaskId;
 import belt.model.Usage;
+import belt.model.deploy.DeploymentRequest;
+import belt.model.deploy.Report;
+import belt.model.deploy.WaitRequest;
 import belt.model.health.ClusterProblem;
 import belt.model.health.ServiceVerdict;
 import belt.model.preview.Finding;
@@ -41,6 +44,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// Changes the cluster's state, on its leader. Requests are already validated on their own; checks that need the state
@@ -148,8 +152,23 @@ public interface ClusterControl {
     /// Adds the rotation of a key to the history.
     void recordRotation(String key);
 
-    /// Adds the failure of the current request's deployment to the history.
+    /// Records that the current request's deployment has failed.
     void recordFailure();
+
+    /// Stores a deployment, which the leader then carries out.
+    void submit(DeploymentRequest request);
+
+    /// Whether its stack has changed since a deployment was planned.
+    boolean isOutdated(DeploymentRequest request);
+
+    /// @return false if the deployment has ended or does not exist
+    boolean cancelDeployment(String id);
+
+    /// Empty if the deployment does not exist, or this manager no longer leads.
+    Optional<Report> findReport(String deployment);
+
+    /// Begins a wait. Each call of the result looks at the services again.
+    Supplier<Report> await(WaitRequest request);
 
     /// Replaces a node's spec.
     ///

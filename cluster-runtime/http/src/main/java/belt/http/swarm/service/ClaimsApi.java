@@ -146,11 +146,15 @@ public final class ClaimsApi {
         commit(exchange, leading, changes);
     }
 
-    private static ClaimChange change(
-            LocalNode.Standing.Leading leading, String volume, long version, JsonObject body) {
+    static void requireName(String volume) {
         if (volume.contains("{") || !ClaimLabel.isClaimable(volume)) {
             throw ApiError.badRequest("'" + volume + "' is not a valid volume name");
         }
+    }
+
+    private static ClaimChange change(
+            LocalNode.Standing.Leading leading, String volume, long version, JsonObject body) {
+        requireName(volume);
         if (version < 0) {
             throw ApiError.badRequest("invalid claim version " + version);
         }

@@ -4,7 +4,6 @@ import belt.http.server.Exchange;
 import belt.model.preview.Finding;
 import belt.spec.ApiError;
 import java.util.List;
-import java.util.Objects;
 
 /// Holds the findings for a change of a service against what its sender has accepted.
 final class Consent {
@@ -24,11 +23,6 @@ final class Consent {
                                     .formatted(each.kind().risk(), Finding.AROSE, each.text()));
                 }
             }
-            return List.of();
-        }
-        // A deployment is checked as a whole, and its steps may pass through states that its result
-        // does not have.
-        if (Objects.toString(exchange.header("User-Agent"), "").startsWith("belt")) {
             return List.of();
         }
         for (Finding each : findings) {

@@ -122,15 +122,7 @@ public final class FilesApi {
         JsonObject body = Requests.body(exchange);
         FileSpec wanted = FileSpecJson.read(kind, body);
         StoredFile file = find(exchange, cluster, parts);
-        if (SecretForm.find(file).isPresent()
-                || SecretForm.find(file.withLabels(wanted.labels())).isPresent()) {
-            throw new ApiError(
-                    403,
-                    "secret "
-                            + file.name()
-                            + " cannot be updated: its name or labels are reserved for belt");
-        }
-        ReservedObjects.checkFile(exchange, cluster.store(), kind, file.name(), wanted.labels());
+        ReservedObjects.checkRelabeling(exchange, cluster.store(), file, wanted.labels());
         boolean same =
                 wanted.name().equals(file.name())
                         && (wanted.content().length() == 0

@@ -5,7 +5,10 @@ import belt.http.swarm.node.ClientRole;
 import belt.model.FileKind;
 import belt.model.ResourceAccess.Level;
 import belt.model.ServiceSpec;
+import belt.model.StoredFile;
 import belt.model.state.ReservedNames;
+import belt.model.state.SecretForm;
+import belt.spec.ApiError;
 import belt.store.Store;
 import java.util.Map;
 
@@ -29,6 +32,19 @@ final class ReservedObjects {
         if (ReservedNames.includeFile(name, labels)) {
             requireAdmin(exchange, store, kind + " " + name);
         }
+    }
+
+    static void checkRelabeling(
+            Exchange exchange, Store store, StoredFile file, Map<String, String> labels) {
+        if (SecretForm.find(file).isPresent()
+                || SecretForm.find(file.withLabels(labels)).isPresent()) {
+            throw new ApiError(
+                    403,
+                    "secret "
+                            + file.name()
+                            + " cannot be updated: its name or labels are reserved for belt");
+        }
+        checkFile(exchange, store, file.kind(), file.name(), labels);
     }
 
     private static void requireAdmin(Exchange exchange, Store store, String object) {

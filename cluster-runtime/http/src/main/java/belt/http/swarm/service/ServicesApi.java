@@ -7,16 +7,12 @@ import belt.http.dto.ServiceJson;
 import belt.http.server.Exchange;
 import belt.http.server.Permission;
 import belt.http.server.Router;
-import belt.http.swarm.node.ClientRole;
 import belt.http.swarm.node.Filters;
 import belt.http.swarm.node.LeaderGate;
 import belt.http.swarm.node.LocalNode;
 import belt.http.swarm.node.Lookup;
 import belt.http.swarm.node.Requests;
-import belt.model.ClusterRestore;
 import belt.model.ContainerFeatures;
-import belt.model.HostAccess;
-import belt.model.ResourceAccess.Level;
 import belt.model.Service;
 import belt.model.ServiceId;
 import belt.model.ServiceSpec;
@@ -24,7 +20,6 @@ import belt.model.image.LoginMatch;
 import belt.model.scale.Autoscale;
 import belt.spec.ApiError;
 import belt.spec.ServiceDefaults;
-import belt.spec.check.ServiceCheck;
 import belt.spec.json.JsonWriter;
 import belt.spec.json.ServiceSpecJson;
 import belt.store.View;
@@ -136,10 +131,7 @@ public final class ServicesApi {
             throws IOException, InterruptedException {
         ServiceSpec sent = read(exchange, Requests.body(exchange));
         ServiceSpec spec = sent.name().isEmpty() ? sent.withName(names.next()) : sent;
-        ServiceCheck.check(spec);
-        ReservedObjects.checkService(exchange, cluster.store(), spec);
-        checkHostAccess(exchange, cluster, spec);
-        NodePorts.check(spec, null);
+        new ServiceAdmission(exchange, cluster.store()).checkSpec(spec, null);
         var _ = Consent.require(exchange, cluster.control().risks(null, spec, false));
         ServiceId id =
                 cluster.control().createService(spec.withRegistryAuth(registryAuth(exchange)));
@@ -150,22 +142,6 @@ public final class ServicesApi {
                             o.text("ID", id.value());
                             o.nothing("Warnings");
                         }));
-    }
-
-    /// Applies to every change of such a service, since a new image or command inherits its access.
-    private static void checkHostAccess(
-            Exchange exchange, LocalNode.Standing.Leading cluster, @Nullable ServiceSpec spec) {
-        if (spec == null) {
-            return;
-        }
-        List<String> access = HostAccess.restricted(spec.container());
-        if (!access.isEmpty()) {
-            ClientRole.of(exchange, cluster.store())
-                    .require(
-                            Level.ADMIN,
-                            "service %s has host access (%s): this request"
-                                    .formatted(spec.name(), String.join(", ", access)));
-        }
     }
 
     private static ServiceSpec read(Exchange exchange, JsonObject body) {
@@ -193,12 +169,12 @@ public final class ServicesApi {
         ServiceSpec sent = read(exchange, body);
         var warnings = new ArrayList<String>();
         Service service = cluster.store().read(view -> Lookup.service(view, parts.getFirst()));
-        ReservedObjects.checkService(exchange, cluster.store(), service.spec());
-        checkHostAccess(exchange, cluster, service.spec());
+        var admission = new ServiceAdmission(exchange, cluster.store());
+        admission.checkRole(service.spec());
         if (back) {
-            checkHostAccess(exchange, cluster, service.previousSpec());
             ServiceSpec previous = service.previousSpec();
             if (previous != null) {
+                admission.checkRole(previous);
                 warnings.addAll(
                         Consent.require(
                                 exchange,
@@ -215,14 +191,11 @@ public final class ServicesApi {
             var preserved = PreservedSettings.of(exchange, body, service.spec(), named);
             ServiceSpec spec = preserved.spec();
             warnings.addAll(preserved.warnings());
-            ServiceCheck.check(spec);
-            ReservedObjects.checkService(exchange, cluster.store(), spec);
-            checkHostAccess(exchange, cluster, spec);
-            NodePorts.check(spec, service.spec());
+            admission.checkSpec(spec, service.spec());
             warnings.addAll(
                     Consent.require(
                             exchange, cluster.control().risks(service.spec(), spec, false)));
-            refuseBackupInTrial(cluster, service, spec);
+
             Secret sentAuth = registryAuth(exchange);
             Secret auth = sentAuth == null ? keptAuth(exchange, service) : sentAuth;
             cluster.control().updateService(service.id(), version, spec.withRegistryAuth(auth));
@@ -259,8 +232,7 @@ public final class ServicesApi {
             Exchange exchange, List<String> parts, LocalNode.Standing.Leading cluster) {
         long version = Requests.version(exchange, "service");
         Service service = cluster.store().read(view -> Lookup.service(view, parts.getFirst()));
-        ReservedObjects.checkService(exchange, cluster.store(), service.spec());
-        checkHostAccess(exchange, cluster, service.spec());
+        new ServiceAdmission(exchange, cluster.store()).checkRole(service.spec());
         Secret login = registryAuth(exchange);
         if (login == null) {
             throw ApiError.badRequest("the X-Registry-Auth header is missing");
@@ -304,20 +276,5 @@ public final class ServicesApi {
         ReservedObjects.checkService(exchange, cluster.store(), service.spec());
         cluster.control().removeService(service.id());
         exchange.empty(200);
-    }
-
-    /// A backup would write to the original cluster's repository, and prune it.
-    private static void refuseBackupInTrial(
-            LocalNode.Standing.Leading cluster, Service service, ServiceSpec spec) {
-        boolean startsRun =
-                spec.schedule().isEmpty()
-                        || spec.task().forceUpdate() > service.spec().task().forceUpdate();
-        if (startsRun
-                && spec.settings().backupVolume().isPresent()
-                && cluster.store().read(View::restore).filter(ClusterRestore::trial).isPresent()) {
-            throw new ApiError(
-                    409,
-                    "backups are suspended because this cluster is a trial restore; belt cluster resume ends the trial");
-        }
     }
 }

@@ -10,7 +10,6 @@ import belt.http.swarm.node.LocalNode;
 import belt.http.swarm.node.Lookup;
 import belt.model.Network;
 import belt.model.NodeId;
-import belt.model.NodeState;
 import belt.model.ServiceId;
 import belt.model.ServiceSpec;
 import belt.model.Task;
@@ -60,7 +59,7 @@ public final class TasksApi {
 
     private static Row row(View view, Task task) {
         return new Row(
-                isStranded(view, task)
+                view.isStranded(task)
                         ? task.withStatus(
                                 task.status().withError(TaskStatus.NODE_DOWN), task.meta())
                         : task,
@@ -68,16 +67,6 @@ public final class TasksApi {
                 task.attachments().stream()
                         .flatMap(each -> view.network(each.network()).stream())
                         .toList());
-    }
-
-    private static boolean isStranded(View view, Task task) {
-        NodeId id = task.nodeId();
-        return id != null
-                && task.state() == TaskState.RUNNING
-                && task.desired() == TaskState.RUNNING
-                && view.node(id)
-                        .filter(node -> node.status().state() == NodeState.DOWN)
-                        .isPresent();
     }
 
     private void inspect(

@@ -1,0 +1,71 @@
+package belt.client;
+
+import belt.core.BeltException;
+import belt.core.ByteSize;
+import belt.core.codec.MalformedException;
+import belt.core.codec.RecordCodec;
+import belt.core.json.JsonObject;
+import belt.model.deploy.DeploymentRequest;
+import belt.model.deploy.Report;
+import belt.model.deploy.WaitRequest;
+import java.io.IOException;
+import java.util.Base64;
+import java.util.function.Consumer;
+
+/// Deployments, and waits for services. The methods that pass on reports return at the last one, or earlier if the leader changes.
+public final class DeploymentClient {
+    private static final String PATH = "/belt/v1/deployments";
+
+    private final ApiRequests api;
+
+    DeploymentClient(ApiRequests api) {
+        this.api = api;
+    }
+
+    /// Can be repeated.
+    public void submit(DeploymentRequest request) {
+        byte[] body = RecordCodec.of(DeploymentRequest.class).encode(request);
+        if (body.length > DeploymentRequest.MAX_BYTES) {
+            throw new BeltException.InvalidInput(
+                            ClientProblem.REFUSED,
+                            "the deployment has %s, but the limit is %s"
+                                    .formatted(
+                                            new ByteSize(body.length),
+                                            new ByteSize(DeploymentRequest.MAX_BYTES)))
+                    .withDetail(
+                            "create large secrets and configs separately, and declare them as external");
+        }
+        api.send("POST", PATH, body);
+    }
+
+    /// @param untilApplied whether to stop when the deployment has made its changes
+    public void follow(String id, boolean untilApplied, Consumer<Report> reports) {
+        read(PATH + "/" + ApiRequests.word(id) + (untilApplied ? "?applied=1" : ""), reports);
+    }
+
+    public void cancel(String id) {
+        api.post(PATH + "/" + ApiRequests.word(id) + "/cancel");
+    }
+
+    public void await(WaitRequest request, Consumer<Report> reports) {
+        read(
+                "/belt/v1/waits?request="
+                        + Base64.getUrlEncoder()
+                                .withoutPadding()
+                                .encodeToString(RecordCodec.of(WaitRequest.class).encode(request)),
+                reports);
+    }
+
+    private void read(String path, Consumer<Report> reports) {
+        api.forEach(path, each -> reports.accept(decode(each)));
+    }
+
+    private Report decode(JsonObject report) {
+        try {
+            return RecordCodec.of(Report.class)
+                    .decode(Base64.getDecoder().decode(report.text("Payload")));
+        } catch (MalformedException | IllegalArgumentException e) {
+            throw api.notUnderstood(new IOException(e.getMessage(), e));
+        }
+    }
+}

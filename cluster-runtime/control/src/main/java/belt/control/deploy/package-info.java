@@ -1,0 +1,5 @@
+/// Stores deployments, and carries them out.
+@NullMarked
+package belt.control.deploy;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,18 @@
+package belt.model.deploy;
+
+import belt.model.ResourceAccess;
+import belt.model.ResourceType;
+
+/// A slice of an encoded {@link DeploymentRequest}, which is the resource's secret content. Its name is the deployment's ID, a dot, and
+/// the number of the slice.
+public record DeploymentPart() {
+    public static final ResourceType<DeploymentPart> KIND =
+            new ResourceType<>("deployment-part", DeploymentPart.class, ResourceAccess.INTERNAL);
+
+    /// Half of what an entry of the log holds.
+    public static final int BYTES = 512 << 10;
+
+    public static String name(String deployment, int number) {
+        return deployment + "." + number;
+    }
+}
