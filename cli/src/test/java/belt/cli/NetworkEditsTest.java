@@ -157,7 +157,7 @@ class NetworkEditsTest {
     void aNetworkThatTheClusterRefusesLeavesTheServicesRunning() throws IOException {
         up(0, "labels: {tier: data}", "");
 
-        assertThat(up(2, "ipam: {config: [{subnet: 127.8.0.0/24}]}", "")).contains("is as it was");
+        assertThat(up(2, "ipam: {config: [{subnet: 127.8.0.0/24}]}", "")).contains("have been started again");
 
         assertThat(data().labels()).containsEntry("tier", "data");
         assertRunningOnData();

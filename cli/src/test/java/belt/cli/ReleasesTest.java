@@ -1,5 +1,10 @@
 package belt.cli;
 
+import java.util.stream.Collectors;
+import belt.model.deploy.DeploymentState;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import belt.client.ClaimSummary;
@@ -210,19 +215,75 @@ class ReleasesTest {
     @Test
     void aDeploymentStopsWhenARollbackHasTakenOver() throws Exception {
         deploy("services: {web: {image: 'app:1'}}");
+        Command waiting = begin(deployment(MIGRATED.formatted(2)));
+Await.until("the migration runs", this::migrations, count -> count == 1);
+        rollBack(0);
+        completeMigrations();
+
+assertThat(waiting.exit().get()).isEqualTo(6);
+assertThat(waiting.run().err).contains("[stack.concurrent-deployment]");
+        assertThat(spec("web").image()).isEqualTo("app:1");
+    }
+
+    private record Command(BeltRun run, Thread thread, FutureTask<Integer> exit) {}
+
+    private Command begin(String... words) {
         var other = new BeltRun(folder);
         other.env.putAll(run.env);
-        String[] words = deployment(MIGRATED.formatted(2));
-        var waiting = new FutureTask<>(() -> other.run(words));
-        Thread.startVirtualThread(waiting);
+        var exit = new FutureTask<>(() -> other.run(words));
+        return new Command(other, Thread.startVirtualThread(exit), exit);
+    }
+
+    private void completeMigrations() {
+        tasks.exit(FakeTask.ofService("shop_migrate"), 0);
+        tasks.all().stream().filter(task -> task.spec().name().equals("shop_migrate")).forEach(task -> task.exit(0));
+    }
+
+    @Test
+    void aDeploymentOutlivesItsCommand() throws Exception {
+        Command interrupted = begin(deployment(MIGRATED.formatted(1)));
         Await.until("the migration runs", this::migrations, count -> count == 1);
-        rollBack(0);
-        tasks.all().stream()
-                .filter(task -> task.spec().name().equals("shop_migrate"))
-                .forEach(task -> task.exit(0));
-        assertThat(waiting.get()).isEqualTo(6);
-        assertThat(other.err).contains("[stack.concurrent-deployment]");
+
+        interrupted.thread().interrupt();
+
+        assertThat(interrupted.exit().get()).isNotZero();
+        assertThat(interrupted.run().err).contains("belt op cancel deployment/");
+        run.belt(0, "op", "ls");
+        assertThat(run.out).containsPattern("deployment/\\w+\\s+running.*shop: step");
+        completeMigrations();
+        run.belt(0, "op", "attach", "deployment/shop");
         assertThat(spec("web").image()).isEqualTo("app:1");
+        run.belt(10, "op", "cancel", "-y", "deployment/shop");
+    }
+
+    @Test
+    void aSecondDeploymentWaitsAndPlansAgain() throws Exception {
+        Command first = begin(deployment(MIGRATED.formatted(1)));
+        Await.until("the migration runs", this::migrations, count -> count == 1);
+        Command second = begin(deployment(MIGRATED.formatted(2)));
+        Await.until("it is queued", () -> api.resources().list(DeploymentState.KIND).size(), count -> count == 2);
+
+        completeMigrations();
+
+        assertThat(first.exit().get()).isZero();
+        assertThat(second.exit().get()).isZero();
+        assertThat(second.run().err).contains("planning again");
+        assertThat(spec("web").image()).isEqualTo("app:2");
+        rollBack(0);
+        assertThat(spec("web").image()).isEqualTo("app:1");
+    }
+
+    @Test
+    @Tag("full")
+    void aProjectOf500ServicesFits() throws IOException {
+        for (int version : List.of(1, 2)) {
+            deploy(
+                    IntStream.range(0, 500)
+                            .mapToObj(i -> "  s%d: {image: 'app:%d', deploy: {replicas: 0, endpoint_mode: dnsrr}, environment: {TEXT: %s}}\n".formatted(i, version, "x".repeat(3_000)))
+                            .collect(Collectors.joining("", "services:\n", "")));
+        }
+
+        assertThat(api.services().list()).hasSize(500).allMatch(service -> service.image().equals("app:2"));
     }
 
     @Test

@@ -1,5 +1,7 @@
 package belt.client;
 
+import belt.core.BeltException;
+
 import static belt.client.ApiRequests.NOTHING;
 import static belt.client.ApiRequests.filters;
 import static belt.client.ApiRequests.word;
@@ -109,10 +111,7 @@ public final class TaskClient {
         return samples(services, Map.of("_up-to-date", List.of("true")));
     }
 
-    /// As {@link #upToDate} for repeated polls, whose size must not grow with a service.
-    public TaskSamples progress(Collection<ServiceSummary> services) {
-        return new TaskSamples(this, services, Map.of("_up-to-date", List.of("true")), SAMPLE);
-    }
+
 
     static String samplePath(ServiceSummary service, Map<String, List<String>> filters, int limit) {
         var own = new HashMap<>(filters);

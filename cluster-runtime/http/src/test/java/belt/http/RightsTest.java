@@ -192,7 +192,7 @@ class RightsTest {
                 .filteredOn(route ->
                         route.pattern()
                                 .matches(
-                                        "/(swarm|nodes|belt/v1/(?!net|tasks|images|binds|claims|history/failures|resources|relay|preview|services/.*/(login|prefetch))).*"))
+                                        "/(swarm|nodes|belt/v1/(?!net|tasks|images|binds|claims|deployments|history/failures|resources|relay|preview|services/.*/(login|prefetch))).*"))
                 .hasSizeGreaterThan(10)
                 .allMatch(route -> route.needed() == Permission.ADMIN);
         assertThat(api.routes())

@@ -349,18 +349,8 @@ record Steps(
         DeploymentStep current = request.steps().get(state.next());
         if (current instanceof ReplaceNetwork step
                 && objects.findNetwork(step.interim().name()).isPresent()) {
-            // Once the new network exists, the services move on to it.
-            String restored =
-                    objects.findNetwork(step.spec().name())
-                                    .filter(each -> !each.id().equals(step.id()))
-                                    .isPresent()
-                            ? "the services of network "
-                                    + step.spec().name()
-                                    + " have been started again"
-                            : "network "
-                                    + step.spec().name()
-                                    + " is as it was, and its services have been started again";
-            return Optional.of(
+            String restored = "the services of network " + step.spec().name() + " have been started again";
+return Optional.of(
                     new NetworkReplacement(objects, writer, step, patience)
                             .restore(state.failing(failure.leaving(restored))));
         }

@@ -1,5 +1,13 @@
 package belt.daemon.api;
 
+import belt.model.deploy.DeploymentPart;
+import belt.model.deploy.DeploymentRequest;
+import belt.model.deploy.DeploymentState;
+import belt.model.deploy.DeploymentStep;
+import belt.model.Mount;
+import belt.model.route.ProxyLabels;
+import belt.model.deploy.TimeLimit;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -291,6 +299,28 @@ class SystemStateTest {
                                             stored ->
                                                     stored.map(each -> each.withDeployment("d2"))))
                     .hasMessageContaining("this version of belt is too old");
+        }
+    }
+
+    @Test
+    void theRoleIsCheckedForEveryStepBeforeAnyRuns() throws IOException {
+        cluster.add().init();
+        try (ClusterClient ci = deployer(cluster.addManager())) {
+            ServiceSpec web = ServiceSpec.ofImage("web", "hello");
+            for (DeploymentStep step :
+                    List.of(
+                            new DeploymentStep.CreateService(web.withName("root").changeContainer(container -> container.mounts(List.of(Mount.of("bind", "/", "/host", false))))),
+                            new DeploymentStep.CreateService(web.withName(ProxyLabels.SERVICE)),
+                            new DeploymentStep.StoreReleases(new StackReleases(List.of(Release.of(List.of(web))), "d1", true, List.of(), List.of(), List.of())),
+                            new DeploymentStep.UndoAdoption())) {
+                var request =
+                        new DeploymentRequest(
+                                "d1", "shop", DeploymentRequest.Kind.DEPLOYMENT, null, List.of(), List.of(new DeploymentStep.CreateService(web), step), List.of(), new TimeLimit(Duration.ofMinutes(1), false));
+
+                assertThatThrownBy(() -> ci.deployments().submit(request)).hasMessageContaining("needs the role admin");
+            }
+            assertThat(ci.resources().list(DeploymentState.KIND)).isEmpty();
+            assertThatThrownBy(() -> ci.resources().list(DeploymentPart.KIND)).hasMessageContaining("not allowed");
         }
     }
 
