@@ -145,7 +145,7 @@ class AdoptionIT {
 
     private void removingTheClusterRestoresTheOldContainers() throws InterruptedException {
         String old = sh.ok(RUNNING);
-        killDuringAdoption();
+        killDuringAdoption("1h");
         System.out.println(sh.ok("shop down -y --accept-risk data-loss belt.yaml 2>&1"));
         assertThat(sh.ok(RUNNING)).isEqualTo(old);
         hasAllData();
@@ -166,21 +166,25 @@ class AdoptionIT {
         sh.ok("server 'docker-compose down'");
     }
 
-    private void killDuringAdoption() throws InterruptedException {
+    /// The cluster continues, and verifies the new containers for the monitor time.
+    private void killDuringAdoption(String monitor) throws InterruptedException {
         sh.ok(
                 """
                 : >killed.log
-                env -C shop belt up -y &>killed.log &
+                env -C shop MONITOR=%s belt up -y &>killed.log &
                 until grep -q 'verifying the new' killed.log; do kill -0 $! || { cat killed.log; exit 1; }; sleep 0.1; done
                 kill -KILL $!
-                """);
+                """
+                        .formatted(monitor));
         hasAllData();
     }
 
     private void aKillAndARebootLeaveOneDatabase() throws InterruptedException {
-        killDuringAdoption();
+        killDuringAdoption("15s");
         assertThat(sh.run("server 'docker start shop-db'").code()).isNotZero();
         sh.ok("lab stop -y server; lab start server");
+        assertThat(sh.run("shop op attach deployment/shop 2>&1").out())
+                .containsAnyOf("done", "are restored");
         hasAllData();
         assertThat(sh.ok("server 'docker ps -q -f volume=shop_data'").lines()).hasSize(1);
     }

@@ -19,6 +19,7 @@ services:
     ports: ["8080:80"]
     volumes: ["./uploads:/www/uploads", "./certs:/www/certs:ro", "./motd.txt:/www/motd.txt", "./app.db:/app.db"]
     stop_signal: SIGKILL
+    deploy: {update_config: {monitor: "${MONITOR:-5s}"}}
 volumes:
   data:
 networks:
