@@ -15,6 +15,7 @@ import java.io.BufferedReader;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStreamReader;
+import java.io.Writer;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
@@ -80,6 +81,9 @@ final class TrainingManager implements AutoCloseable {
 
     /// The services that were created, so that a second deployment finds them unchanged.
     private final Queue<String> created = new ConcurrentLinkedQueue<>();
+
+    /// A process that exits with 0.
+    private static final String PROCESS = "HTTP/1.1 101 UPGRADED\r\n\r\n\177\0\0\0\0\0\0\4\0\0\0\0";
 
     private static final Pattern RESOURCE =
             Pattern.compile("(GET|PUT) /belt/v1/resources/([^/?]+)/?([^?]*).*");
@@ -147,6 +151,11 @@ final class TrainingManager implements AutoCloseable {
             for (String request = lines.readLine(); request != null; request = lines.readLine()) {
                 long length = readHeaders(lines);
 
+                if (request.startsWith("POST /belt/v1/containers/")) {
+                    socket.getOutputStream().write(PROCESS.getBytes(StandardCharsets.ISO_8859_1));
+                    lines.transferTo(Writer.nullWriter());
+                    return;
+                }
                 Matcher resource = RESOURCE.matcher(request);
                 String body = resource.matches() ? resources(resource) : answer(request);
                 socket.getOutputStream()
@@ -253,6 +262,9 @@ final class TrainingManager implements AutoCloseable {
         }
         if (request.matches("GET \\S*/images/builder .*")) {
             return "{\"Engine\":\"28.0\",\"Buildx\":\"0.20\"}";
+        }
+        if (request.startsWith("POST /belt/v1/sessions/query")) {
+            return "[{\"Index\":0,\"Status\":200,\"Body\":\"{}\"}]";
         }
         if (request.startsWith("POST /belt/v1/images/volumes")) {
             return "{\"Volumes\":[]}\n";

@@ -3,6 +3,9 @@ package belt.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
+import belt.cli.hosts.DistantLink;
+import belt.daemon.testkit.TestNode;
+import belt.http.testkit.ScriptedEngine;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,11 +25,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/// A deployment without changes takes as many round trips for twenty services as for two.
+/// Everyday commands take few sequential round trips, and as many for twenty services as for two.
 @Tag("slow")
 class RoundTripsTest {
     private static final String PING = "GET /_ping";
@@ -50,19 +52,38 @@ class RoundTripsTest {
               deploy: SETTINGS
             """;
 
-    @AutoClose private HostedCluster cluster;
+    private static final String NEAR_AND_FAR =
+            """
+            near#:
+              image: registry.invalid/web
+              environment: [A=1]
+              deploy: {placement: {constraints: [node.hostname==node1]}}
+            far#:
+              image: registry.invalid/web
+              environment: [A=1]
+              deploy: {placement: {constraints: [node.hostname==node2]}}
+            """;
 
-    @BeforeEach
-    void start() throws Exception {
+    /// Both a process and a container.
+    private static final String ENGINE_OBJECT =
+            """
+            {"Id": "e", "ExitCode": 3, "State": {"Running": true, "Health": {"Status": "healthy"}}}\
+            """;
+
+    @SuppressWarnings("NullAway.Init") // each test starts its own
+    @AutoClose
+    private HostedCluster cluster;
+
+    private void startAlone() throws Exception {
         cluster = HostedCluster.startAlone();
         StoredBuilds.enable(cluster);
         cluster.hosts().nodes().tasks().exit(task -> task.spec().job(), 0);
-        write("file", "content");
         write("app/Dockerfile", "FROM scratch\nCOPY Dockerfile /\n");
     }
 
     @Test
-    void ofAStack() throws IOException {
+    void ofAStack() throws Exception {
+        startAlone();
         writeClusterFile("compose: compose.yaml");
         compare(
                 pair("image: registry.invalid/web#", "{mode: replicated-job}"),
@@ -75,7 +96,8 @@ class RoundTripsTest {
 
     /// Without jobs, which `compose up` runs again.
     @Test
-    void ofAProject() throws IOException {
+    void ofAProject() throws Exception {
+        startAlone();
         writeClusterFile("project: .");
         compare(
                 pair("build: app", "{mode: global, update_config: {monitor: 1ms}}"),
@@ -85,23 +107,77 @@ class RoundTripsTest {
     }
 
     @Test
-    void ofListingAProject() throws IOException {
-        writeProject(20, "web#: {build: app}");
-        StoredBuilds.store(cluster, 1);
-        cluster.belt("compose up -d");
-        var requests = new CopyOnWriteArrayList<String>();
-        cluster.hosts().observe(requests::add);
+    void ofEverydayCommands() throws Exception {
+        cluster = HostedCluster.start(2, "swarm join node1 node2");
+        Path socket = cluster.folder().resolve("engine");
+        for (String name : List.of("node1", "node2")) {
+            TestNode node = cluster.hosts().nodes().node(name);
+            node.stop();
+            node.machine().engineSocket(socket);
+            node.start();
+        }
+        cluster.hosts().nodes().awaitReady();
+        try (var _ = ScriptedEngine.start(socket, RoundTripsTest::playEngine)) {
+            writeProject(10, NEAR_AND_FAR);
+            cluster.belt("compose up -d --pull never");
 
-        assertThat(cluster.belt("compose ps -q").out).hasLineCount(20);
+            assertThat(within(4, 0, "compose ps").out.lines())
+                    .hasSize(21)
+                    .filteredOn(line -> line.contains("running (healthy)"))
+                    .hasSize(20);
+            assertThat(within(4, 0, "compose logs").out)
+                    .contains("shop_near0.1.", "shop_far9.1.", "@node2");
+            assertThat(within(4, 0, "logs shop_far0").out).contains("shop_far0.1.");
+            assertThat(within(5, 0, "logs shop").out).contains("shop_far9.1.");
+            assertThat(within(4, 3, "exec shop_near0 date").out).isEqualTo("noon\n");
+            assertThat(within(4, 3, "compose exec -T near0 date").out).isEqualTo("noon\n");
+            // Another node than the manager takes a TCP and a TLS handshake of its own.
+            assertThat(within(6, 3, "compose exec -T far0 date").out).isEqualTo("noon\n");
 
-        // The requests for the containers are concurrent.
-        requests.removeIf(
-                request -> request.equals(PING) || request.startsWith("GET /containers/"));
-        assertThat(requests).hasSize(5);
+            writeProject(10, NEAR_AND_FAR.replace("A=1", "A=2"));
+            assertThat(within(4, 0, "compose up -d --pull never --plan").out).contains("shop_far9");
+        }
+    }
+
+    /// Runs a command across a {@link DistantLink}, and repeats it if a busy machine may have raised the count.
+    private BeltRun within(int limit, int exit, String command) throws IOException {
+        for (int attempt = 1; ; attempt++) {
+            try (var link = new DistantLink(cluster.hosts())) {
+                BeltRun run = cluster.operator();
+                run.env.put("BELT_API_PORT", Integer.toString(link.port()));
+                run.belt(exit, HostedCluster.words(command));
+                int trips = link.roundTrips();
+                System.out.printf("belt %s: %d round trips with TCP and TLS%n", command, trips);
+                if (trips <= limit || attempt == 4) {
+                    assertThat(trips).as(command).isBetween(3, limit);
+                    return run;
+                }
+            }
+        }
+    }
+
+    /// Containers are healthy, and a process prints a line and exits with 3.
+    private static void playEngine(String head, ScriptedEngine.Connection engine)
+            throws IOException {
+        Matcher length = Pattern.compile("(?i)content-length: (\\d+)").matcher(head);
+        engine.read(length.find() ? Integer.parseInt(length.group(1)) : 0);
+        if (head.contains("/exec/e/start ")) {
+            engine.send(
+                    "HTTP/1.1 101 UPGRADED\r\nConnection: Upgrade\r\nUpgrade: tcp\r\n\r\n\1\0\0\0\0\0\0\5noon\n");
+            return;
+        }
+        String body =
+                head.contains("/containers/") || head.contains("/exec/") ? ENGINE_OBJECT : "[]";
+        engine.send(
+                "HTTP/1.1 200 OK\r\nConnection: close\r\nContent-Length: "
+                        + body.length()
+                        + "\r\n\r\n"
+                        + body);
     }
 
     @Test
-    void aListingDoesNotWaitForAnEngineThatHangs() throws IOException {
+    void aListingDoesNotWaitForAnEngineThatHangs() throws Exception {
+        startAlone();
         writeProject(2, "web#: {build: app}");
         StoredBuilds.store(cluster, 1);
         cluster.belt("compose up -d");
@@ -139,7 +215,7 @@ class RoundTripsTest {
             for (String command : commands) {
                 List<String> trips = roundTrips(command, pairs);
                 System.out.printf(
-                        "belt %s, %d services: %d round trips%n", command, 2 * pairs, trips.size());
+                        "belt %s, %d services: %d requests%n", command, 2 * pairs, trips.size());
                 assertThat(trips)
                         .as(command)
                         .isNotEmpty()
@@ -189,6 +265,7 @@ class RoundTripsTest {
     }
 
     private void writeProject(int pairs, String pair) throws IOException {
+        write("file", "content");
         var text = new StringBuilder("name: shop\n");
         Map.of(
                         "services",

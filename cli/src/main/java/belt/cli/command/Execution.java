@@ -1,6 +1,7 @@
 package belt.cli.command;
 
 import belt.core.Deadline;
+import belt.operations.access.AccessWiring;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.plan.Phrase;
 import belt.operations.workspace.plan.PlanContent;
@@ -130,7 +131,7 @@ public final class Execution {
     /// Both a plan and a run show the changes in the short form for deployments.
     public Execution summarizing() {
         summarizes = true;
-        return checking(() -> call.out().announceSummary(planning.changes()));
+        return preparing(() -> call.out().announceSummary(planning.changes()));
     }
 
     /// A run that changes nothing does only this.
@@ -157,6 +158,14 @@ public final class Execution {
 
     /// What only a run does before its work.
     public Execution checking(Step check) {
+        return preparing(() -> {
+            endSnapshot();
+            check.run();
+        });
+    }
+
+    /// As {@link #checking}, for a step that asks nothing and may therefore use the state that the plan has read.
+    public Execution preparing(Step check) {
         beforeWork.add(() -> {
             check.run();
             return true;
@@ -187,6 +196,7 @@ public final class Execution {
 
     /// As {@link #run}, with the work's own exit code.
     public int exit(Work work) throws InterruptedException {
+
         UnusedOptions.rejectLimits(call);
         if (call.spec().target().usesCurrentCluster()) {
             // Some plans are made without looking at the cluster.
@@ -207,14 +217,23 @@ public final class Execution {
             terms.forEach(call.out()::term);
             return Exit.DONE;
         }
-        if (PlanReview.CURRENT.isBound() && !PlanReview.CURRENT.get().approves(this)) {
-            return Exit.DONE;
+        if (PlanReview.CURRENT.isBound()) {
+            endSnapshot();
+            if (!PlanReview.CURRENT.get().approves(this)) {
+                return Exit.DONE;
+            }
         }
         for (Deadline.Condition each : beforeWork) {
             if (!each.holds()) {
                 return Exit.DONE;
             }
         }
+        endSnapshot();
         return locked == null ? work.run() : locked.get(work::run);
+    }
+
+    /// Any time may pass at a question.
+    private void endSnapshot() {
+        new AccessWiring(call.invocation()).snapshot().end();
     }
 }

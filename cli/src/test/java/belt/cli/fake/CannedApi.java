@@ -355,8 +355,11 @@ public final class CannedApi implements AutoCloseable {
             return;
         }
         exchange.getRequestBody().readAllBytes();
-        if (path.startsWith("/belt/v1/mirror")) { // commands then use the local directory alone
+        // Commands then use the local directory alone, and the docker CLI.
+        if (path.startsWith("/belt/v1/mirror") || path.startsWith("/belt/v1/containers/")) {
             reply(exchange, 404, "{\"message\":\"page not found\"}");
+        } else if (path.equals("/belt/v1/sessions/query")) {
+            reply(exchange, 200, "[]");
         } else if (path.equals("/belt/v1/preview")) {
             reply(exchange, 200, "{}");
         } else if (!method.equals("GET")) {

@@ -73,6 +73,12 @@ final class ApiFailure {
         return String.valueOf(problem.getMessage()).contains("This node is not a swarm manager");
     }
 
+    /// Whether an error means that the node serves no request about the cluster now.
+    static boolean cannotDecide(int status, byte[] body) {
+        return of(status, body, "") instanceof BeltException.Unreachable problem
+                && (problem.code() == ClientProblem.NO_LEADER || isNoManager(problem));
+    }
+
     /// Whether a join outlasted its request and continues in the background.
     static boolean isJoinPending(BeltException problem) {
         return String.valueOf(problem.getMessage())

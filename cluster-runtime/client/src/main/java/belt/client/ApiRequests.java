@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -36,33 +37,43 @@ final class ApiRequests {
 
     private final Wire wire;
     private final ChangePolicy policy;
+    private final Snapshot snapshot;
 
     /// Headers that are sent with every change.
     private final Map<String, String> changeHeaders;
 
     ApiRequests(Wire wire, ChangePolicy policy) {
-        this(wire, policy, Map.of());
+        this(wire, policy, new Snapshot(), Map.of());
     }
 
-    private ApiRequests(Wire wire, ChangePolicy policy, Map<String, String> changeHeaders) {
+    private ApiRequests(
+            Wire wire, ChangePolicy policy, Snapshot snapshot, Map<String, String> changeHeaders) {
         this.changeHeaders = changeHeaders;
         this.wire = wire;
         this.policy = policy;
+        this.snapshot = snapshot;
+    }
+
+    ApiRequests sharing(Snapshot shared) {
+        return new ApiRequests(wire, policy, shared, changeHeaders);
     }
 
     /// The same connections and policy, with a fallback for requests that need a manager.
     ApiRequests orElse(Supplier<ApiRequests> manager) {
-        return new ApiRequests(new Wire(wire, () -> manager.get().wire), policy, changeHeaders);
+        return new ApiRequests(
+                new Wire(wire, () -> manager.get().wire), policy, snapshot, changeHeaders);
     }
 
     ApiRequests within(Deployment deployment) {
-        return new ApiRequests(wire, policy, Map.of(Deployment.HEADER, deployment.text()));
+        return new ApiRequests(
+                wire, policy, snapshot, Map.of(Deployment.HEADER, deployment.text()));
     }
 
     ApiRequests accepting(Set<String> risks) {
         return new ApiRequests(
                 wire,
                 policy,
+                snapshot,
                 Map.of(Finding.HEADER, risks.isEmpty() ? "none" : String.join(",", risks)));
     }
 
@@ -84,12 +95,52 @@ final class ApiRequests {
 
     Wire.Reply send(String method, String path, byte[] body, Map<String, String> headers) {
         if (!method.equals("GET")) {
-            policy.requireAllowed(method, path, place());
+            beginChange(method, path);
             var all = new HashMap<>(headers);
             all.putAll(changeHeaders);
             return wire.ask(method, path, body, all);
         }
-        return wire.ask(method, path, body, headers);
+        Optional<Wire.Reply> known =
+                headers.isEmpty() ? snapshot.find(wire, path) : Optional.empty();
+        return known.isPresent()
+                ? known.get().orThrow(place())
+                : wire.ask(method, path, body, headers);
+    }
+
+    private void beginChange(String method, String path) {
+        policy.requireAllowed(method, path, place());
+        snapshot.end();
+    }
+
+    void endSnapshot() {
+        snapshot.end();
+    }
+
+    /// Whether the response needs no request.
+    boolean hasRead(Read read) {
+        return snapshot.find(wire, read.target()).isPresent();
+    }
+
+    Wire.Reply ping(Predicate<Wire.Reply> decides) {
+        return ping(wire.patience(), decides);
+    }
+
+    /// @param decides whether a response is that of a manager with a leader
+    Wire.Reply ping(Patience patience, Predicate<Wire.Reply> decides) {
+        return snapshot.ping(wire, patience, decides).orElseGet(() -> get(Snapshot.PING, patience));
+    }
+
+    /// Requests streams that end by themselves in one round trip. The node serves each once the previous one has ended.
+    ///
+    /// @param reader receives a function for each path in turn, which returns its stream or throws its error
+    void streams(List<String> paths, Consumer<Supplier<InputStream>> reader) {
+        try (var pipeline = new Pipeline(wire, paths, Map.of())) {
+            for (String path : paths) {
+                Optional<InputStream> body = pipeline.nextStream(wire.patience());
+                // An ordinary request finds another manager, or reports the cause.
+                reader.accept(() -> body.orElseGet(() -> stream(path)));
+            }
+        }
     }
 
     Wire.Reply get(String path, Patience patience) {
@@ -156,7 +207,7 @@ final class ApiRequests {
     }
 
     void put(String path, Upload body) {
-        policy.requireAllowed("PUT", path, place());
+        beginChange("PUT", path);
         wire.put(path, body);
     }
 
@@ -178,7 +229,7 @@ final class ApiRequests {
 
     /// Sends a `POST` and returns as soon as the head of its response has arrived.
     InputStream begin(String path) {
-        policy.requireAllowed("POST", path, place());
+        beginChange("POST", path);
         return wire.openNew("POST", path).body();
     }
 
@@ -191,7 +242,7 @@ final class ApiRequests {
     }
 
     TcpTunnel upgrade(String path, byte[] body) {
-        policy.requireAllowed("POST", path, place());
+        beginChange("POST", path);
         return wire.upgrade(path, body);
     }
 
@@ -201,7 +252,7 @@ final class ApiRequests {
     }
 
     void upload(String path, Upload body, Map<String, String> headers, Consumer<String> lines) {
-        policy.requireAllowed("POST", path, place());
+        beginChange("POST", path);
         wire.upload(path, body, headers, lines);
     }
 

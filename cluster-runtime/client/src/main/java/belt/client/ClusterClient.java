@@ -68,6 +68,21 @@ public final class ClusterClient implements AutoCloseable {
         return new ClusterClient(api.orElse(() -> manager.get().api));
     }
 
+    /// This client with its connections, as one of the clients of a command.
+    public ClusterClient sharing(Snapshot snapshot) {
+        return new ClusterClient(api.sharing(snapshot));
+    }
+
+    /// Ends the command's {@link Snapshot}, for a caller that waits for a change.
+    public void endSnapshot() {
+        api.endSnapshot();
+    }
+
+    /// Whether the command's {@link Snapshot} has the response, so that it is cheaper than a narrower request.
+    public boolean hasRead(Read read) {
+        return api.hasRead(read);
+    }
+
     /// This client with its connections. The history records its changes as parts of a deployment.
     public ClusterClient within(Deployment deployment) {
         return new ClusterClient(api.within(deployment));
@@ -118,12 +133,17 @@ public final class ClusterClient implements AutoCloseable {
 
     /// The node's membership, without any further information.
     public Standing ping() {
-        return standing(api.send("GET", "/_ping", ApiRequests.NOTHING));
+        return standing(api.ping(ClusterClient::decides));
     }
 
     /// The same for those who ask several nodes, and do not depend on this one.
     public Standing ping(Patience patience) {
-        return standing(api.get("/_ping", patience));
+        return standing(api.ping(patience, ClusterClient::decides));
+    }
+
+    private static boolean decides(Wire.Reply ping) {
+        Standing standing = standing(ping);
+        return standing.manager() && !standing.leaderless();
     }
 
     private static Standing standing(Wire.Reply reply) {

@@ -21,7 +21,9 @@ public final class FileClient {
 
     /// All secrets, or all configs.
     public List<SharedFile> list(SharedFile.Kind kind) {
-        return api.getList(kind.path()).stream().map(file -> SharedFile.of(kind, file)).toList();
+        return api.getList(Read.files(kind).target()).stream()
+                .map(file -> SharedFile.of(kind, file))
+                .toList();
     }
 
     /// Whether a secret or config has this content. Changes nothing: a secret is sent as an update of a version that never exists, and the

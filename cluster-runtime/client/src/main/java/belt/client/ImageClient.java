@@ -59,7 +59,7 @@ public final class ImageClient {
 
     /// The images that the cluster keeps itself.
     public List<ClusterImageSummary> list() {
-        return api.getList("/belt/v1/images").stream()
+        return api.getList(Read.IMAGES.target()).stream()
                 .map(image ->
                         new ClusterImageSummary(
                                 image.text("Digest"),

@@ -6,6 +6,9 @@ import static belt.client.ApiRequests.word;
 import java.io.InputStream;
 import java.time.Instant;
 import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// The logs of services, tasks and a node's daemons.
@@ -36,7 +39,22 @@ public final class LogClient {
 
     /// The output of a service's tasks.
     public LogStream service(String id, Query wanted) {
-        return logs("/services/" + word(id) + "/logs", wanted);
+        return logs(servicePath(id), wanted);
+    }
+
+    /// The output of services one after another, requested in one round trip. The query must not follow.
+    ///
+    /// @param reader receives a function for each service in turn, which opens its log
+    public void services(List<String> ids, Query wanted, Consumer<Supplier<LogStream>> reader) {
+        api.streams(
+                ids.stream().map(id -> target(servicePath(id), wanted)).toList(),
+                stream ->
+                        reader.accept(() ->
+                                new LogStream(stream.get(), api.place(), wanted.timestamps())));
+    }
+
+    private static String servicePath(String id) {
+        return "/services/" + word(id) + "/logs";
     }
 
     /// The output of a task.
@@ -51,6 +69,10 @@ public final class LogClient {
     }
 
     private LogStream logs(String path, Query wanted) {
+        return new LogStream(api.stream(target(path, wanted)), api.place(), wanted.timestamps());
+    }
+
+    private static String target(String path, Query wanted) {
         var query = new LinkedHashMap<String, String>();
         query.put("details", "1");
         query.put("stdout", "1");
@@ -64,6 +86,6 @@ public final class LogClient {
         if (wanted.since() != null) {
             query.put("since", wanted.since().toString());
         }
-        return new LogStream(api.stream(path + query(query)), api.place(), wanted.timestamps());
+        return path + query(query);
     }
 }

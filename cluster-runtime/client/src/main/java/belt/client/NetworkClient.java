@@ -16,7 +16,7 @@ public final class NetworkClient {
 
     /// The cluster's networks, and those of the node that responds.
     public List<NetworkSummary> list() {
-        return api.getList("/networks").stream().map(NetworkSummary::of).toList();
+        return api.getList(Read.NETWORKS.target()).stream().map(NetworkSummary::of).toList();
     }
 
     /// @return the new network's id

@@ -26,21 +26,22 @@ public final class NodeClient {
     /// Nodes by the API's filters; `id` and `name` take beginnings.
     public List<NodeSummary> list(Map<String, List<String>> filters) {
         return NodeDecoder.decodeCompact(
-                api.getList("/nodes?compact=2" + filters(filters).replace('?', '&')));
+                api.getList(Read.NODES.target() + filters(filters).replace('?', '&')));
     }
 
     /// The nodes with these host names.
     public List<NodeSummary> named(List<String> names) {
         return NodeDecoder.decodeCompact(
                 api.getList(
-                        "/nodes?compact=2"
+                        Read.NODES.target()
                                 + filters(Map.of("name", names)).replace('?', '&')
                                 + "&exact=1"));
     }
 
     /// The nodes with this version or a later one. Becoming ready does not change a node's version.
     public List<NodeSummary> listSince(long version) {
-        return NodeDecoder.decodeCompact(api.getList("/nodes?compact=2&since-version=" + version));
+        return NodeDecoder.decodeCompact(
+                api.getList(Read.NODES.target() + "&since-version=" + version));
     }
 
     /// @param name id, host name, or id prefix

@@ -57,18 +57,31 @@ public final class ProcessClient {
                         .put(request.directory(), "WorkingDir")
                         .put(request.input(), "AttachStdin")
                         .put(!request.detached(), "AttachStdout")
-                        .put(!request.detached(), "AttachStderr");
-        String id = api.object(api.post(containerPath(container) + "/exec", config)).text("Id");
-        String path = "/exec/" + ApiRequests.word(id);
-        JsonObject start = JsonObject.empty().put(request.detached(), "Detach");
+                        .put(!request.detached(), "AttachStderr")
+                        .put(request.detached(), "Detach");
+        String path = "/belt/v1" + containerPath(container) + "/exec";
         if (request.detached()) {
-            api.post(path + "/start", start);
+            api.post(path, config);
             return 0;
         }
-        try (TcpTunnel tunnel = api.upgrade(path + "/start", start.bytes())) {
-            return follow(tunnel, request.input(), streams, () -> api.getObject(path + "/json"))
-                    .orElse(OUTPUT_CLOSED);
+        try (TcpTunnel tunnel = api.upgrade(path, config.bytes())) {
+            return switch (streams.copy(tunnel, request.input())) {
+                case ProcessStreams.End.Exited(int code) -> code;
+                case ProcessStreams.End.OutputClosed _ -> OUTPUT_CLOSED;
+                case ProcessStreams.End.Confirmed _ ->
+                        throw new EOFException("the node sent no exit code");
+            };
+        } catch (IOException e) {
+            throw ProcessStreams.incomplete(api.place(), e);
         }
+    }
+
+    /// Whether {@link #exec} has failed before anything was started, because the node's API or engine is unavailable or too old.
+    public static boolean isUnavailable(BeltException failure) {
+        return failure instanceof BeltException.Unreachable
+                ? failure.code() != ClientProblem.CONNECTION_LOST
+                : failure instanceof BeltException.NotFound
+                        && failure.code() == ClientProblem.NOT_UNDERSTOOD;
     }
 
     /// Attaches to a created container, starts it, and returns its exit code.
@@ -146,7 +159,7 @@ public final class ProcessClient {
             TcpTunnel tunnel, boolean input, ProcessStreams streams, Supplier<JsonObject> state)
             throws InterruptedException {
         try {
-            if (!streams.copy(tunnel, input)) {
+            if (streams.copy(tunnel, input) instanceof ProcessStreams.End.OutputClosed) {
                 return OptionalInt.empty();
             }
             return OptionalInt.of(awaitExit(state));

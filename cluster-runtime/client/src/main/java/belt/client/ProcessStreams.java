@@ -17,10 +17,19 @@ public record ProcessStreams(InputStream in, PrintStream out, PrintStream err) {
     private static final int BUFFER_BYTES = 32 << 10;
     private static final int STDOUT = 1;
 
+    sealed interface End {
+        /// The local output was closed first.
+        record OutputClosed() implements End {}
+
+        /// The output is complete.
+        record Confirmed() implements End {}
+
+        /// The output is complete, and the process has ended.
+        record Exited(int code) implements End {}
+    }
+
     /// Copies until the process's output ends. Other threads do the I/O, so that the caller can be interrupted.
-    ///
-    /// @return false if the local output was closed first
-    boolean copy(TcpTunnel tunnel, boolean input) throws IOException, InterruptedException {
+    End copy(TcpTunnel tunnel, boolean input) throws IOException, InterruptedException {
         var download = new FutureTask<>(() -> download(new DataInputStream(tunnel.input())));
         Thread.ofVirtual().name("process output").start(download);
         Thread upload =
@@ -64,13 +73,14 @@ public record ProcessStreams(InputStream in, PrintStream out, PrintStream err) {
     }
 
     /// Each frame has the stream's number, three zeros, the length and the data.
-    private boolean download(DataInputStream frames) throws IOException {
+    private End download(DataInputStream frames) throws IOException {
         byte[] buffer = new byte[BUFFER_BYTES];
         for (int stream = frames.read(); stream >= 0; stream = frames.read()) {
             frames.readFully(buffer, 0, 3);
             if (stream == OutputEnd.STREAM) {
-                frames.readInt();
-                return true;
+                return frames.readInt() == Integer.BYTES
+                        ? new End.Exited(frames.readInt())
+                        : new End.Confirmed();
             }
             PrintStream target = stream == STDOUT ? out : err;
             for (int left = frames.readInt(); left > 0; left -= BUFFER_BYTES) {
@@ -80,7 +90,7 @@ public record ProcessStreams(InputStream in, PrintStream out, PrintStream err) {
             }
             target.flush();
             if (out.checkError()) {
-                return false;
+                return new End.OutputClosed();
             }
         }
         throw new EOFException("the node did not confirm the end of the output");

@@ -36,7 +36,7 @@ public final class ResourceClient {
 
     public <T extends Record> List<TypedResource<T>> list(ResourceType<T> type, String namePrefix) {
         try {
-            return api.getList(path(type) + "?prefix=" + word(namePrefix)).stream()
+            return api.getList(Read.resources(type, namePrefix).target()).stream()
                     .map(json -> decode(type, json))
                     .toList();
         } catch (BeltException.NotFound _) {
@@ -155,7 +155,7 @@ public final class ResourceClient {
                 .put(Base64.getEncoder().encodeToString(resource.payload().toArray()), "Payload");
     }
 
-    private static String path(ResourceType<?> type) {
+    static String path(ResourceType<?> type) {
         return "/belt/v1/resources/" + type.name();
     }
 

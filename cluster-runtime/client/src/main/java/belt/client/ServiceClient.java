@@ -46,12 +46,12 @@ public final class ServiceClient {
 
     /// All services, with their task counts.
     public List<ServiceSummary> list() {
-        return api.getList("/services?status=true").stream().map(ServiceSummary::of).toList();
+        return api.getList(Read.SERVICES.target()).stream().map(ServiceSummary::of).toList();
     }
 
     /// @param name id, name, or id prefix
     public ServiceSummary require(String name) {
-        return ServiceSummary.of(api.getObject("/services/" + word(name)));
+        return ServiceSummary.of(api.getObject(Read.service(name).target()));
     }
 
     /// Like {@link #require} for several services, in the same order. Those given by name are read together, with their task counts.
@@ -89,12 +89,12 @@ public final class ServiceClient {
 
     /// The ports that the routing mesh cannot publish, such as `22/tcp`.
     public List<String> reservedPorts() {
-        return api.getObject("/belt/v1/reserved-ports").texts("Ports");
+        return api.getObject(Read.RESERVED_PORTS.target()).texts("Ports");
     }
 
     /// The task limit and its current use.
     public TaskBudget taskBudget() {
-        JsonObject budget = api.getObject("/belt/v1/task-budget");
+        JsonObject budget = api.getObject(Read.TASK_BUDGET.target());
         var demands = new HashMap<String, TaskBudget.Demand>();
         for (JsonObject each : budget.objects("Services")) {
             boolean perNode = each.has("TasksPerNode");
@@ -148,7 +148,7 @@ public final class ServiceClient {
     }
 
     private List<String> leaderFeatures() {
-        return api.getObject("/belt/v1/container-features").texts("Features");
+        return api.getObject(Read.LEADER_FEATURES.target()).texts("Features");
     }
 
     /// Compares a login with the one that a service has, without sending it.

@@ -5,6 +5,7 @@ import static belt.client.ApiRequests.filters;
 import static belt.client.ApiRequests.word;
 
 import belt.client.link.TcpTunnel;
+import belt.core.BeltException;
 import belt.model.route.ProbeRequest;
 import java.util.Collection;
 import java.util.Comparator;
@@ -47,8 +48,20 @@ public final class TaskClient {
     }
 
     private Optional<List<TaskSummary>> findAll(Map<String, List<String>> filters, String range) {
-        String path =
-                "/tasks" + filters(filters) + range + "&sample=" + ServiceSummary.MAX_LISTED_TASKS;
+        return findAllAt(
+                "/tasks" + filters(filters) + range + "&sample=" + ServiceSummary.MAX_LISTED_TASKS);
+    }
+
+    /// The tasks of a service or stack by its name; empty if they are many, or the service does not exist.
+    public Optional<List<TaskSummary>> findAll(Read tasks) {
+        try {
+            return findAllAt(tasks.target());
+        } catch (BeltException.NotFound _) {
+            return Optional.empty();
+        }
+    }
+
+    private Optional<List<TaskSummary>> findAllAt(String path) {
         Wire.Reply reply = api.send("GET", path, NOTHING);
         return TaskDecoder.omitted(reply.header("belt-omitted-tasks")).isEmpty()
                 ? Optional.of(
@@ -102,6 +115,17 @@ public final class TaskClient {
     public TaskSamples samples(
             Collection<ServiceSummary> services, Map<String, List<String>> filters) {
         return new TaskSamples(this, services, filters, ServiceSummary.MAX_LISTED_TASKS);
+    }
+
+    /// The same without filters, and without a further request if the tasks are few.
+    ///
+    /// @param tasks includes those of all these services
+    public TaskSamples samples(Collection<ServiceSummary> services, Read tasks) {
+        TaskSamples samples = samples(services, Map.of());
+        findAll(tasks)
+                .ifPresent(all ->
+                        samples.keep(services.stream().map(ServiceSummary::id).toList(), all));
+        return samples;
     }
 
     /// The same for the tasks that match their service's current spec.

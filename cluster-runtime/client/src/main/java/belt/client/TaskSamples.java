@@ -111,6 +111,15 @@ public final class TaskSamples {
         return query;
     }
 
+    /// @param all includes every task of these services
+    void keep(List<String> services, List<TaskSummary> all) {
+        Map<String, List<TaskSummary>> tasks =
+                all.stream().collect(Collectors.groupingBy(TaskSummary::serviceId));
+        services.forEach(id ->
+                latest.put(
+                        id, new TaskSummary.Sample(tasks.getOrDefault(id, List.of()), List.of())));
+    }
+
     private void read(List<String> batch) {
 
         latest.clear();
@@ -120,12 +129,7 @@ public final class TaskSamples {
                 batch.forEach(batches::remove);
                 return;
             }
-            Map<String, List<TaskSummary>> tasks =
-                    all.get().stream().collect(Collectors.groupingBy(TaskSummary::serviceId));
-            batch.forEach(id ->
-                    latest.put(
-                            id,
-                            new TaskSummary.Sample(tasks.getOrDefault(id, List.of()), List.of())));
+            keep(batch, all.get());
         } catch (BeltException.NotFound _) {
             // One service was removed meanwhile. The others can still be read separately.
             batch.forEach(batches::remove);

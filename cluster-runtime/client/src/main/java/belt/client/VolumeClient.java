@@ -21,7 +21,7 @@ public final class VolumeClient {
     }
 
     public List<ClaimSummary> claims() {
-        return api.getList("/belt/v1/claims").stream().map(ClaimSummary::of).toList();
+        return api.getList(Read.CLAIMS.target()).stream().map(ClaimSummary::of).toList();
     }
 
     /// @return the claim as it is now
@@ -52,7 +52,7 @@ public final class VolumeClient {
 
     /// What each node last reported, by node id. Nothing is known about a node that is missing here.
     public Map<String, NodeVolumes> reported() {
-        return volumesByNode("/belt/v1/node-volumes");
+        return volumesByNode(Read.NODE_VOLUMES.target());
     }
 
     /// What these nodes have now, by node id. The leader asks them, and omits those that do not answer.

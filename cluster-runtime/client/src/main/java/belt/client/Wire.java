@@ -45,7 +45,7 @@ final class Wire implements AutoCloseable {
         private final Connection.Answer answer;
         private final byte[] body;
 
-        private Reply(Connection.Answer answer, byte[] body) {
+        Reply(Connection.Answer answer, byte[] body) {
             this.answer = answer;
             this.body = body;
         }
@@ -58,9 +58,23 @@ final class Wire implements AutoCloseable {
         byte[] body() {
             return body;
         }
+
+        int status() {
+            return answer.status();
+        }
+
+        /// @throws BeltException if this is an error
+        Reply orThrow(String place) {
+            if (status() >= 300) { // no manager redirects
+                throw ApiFailure.of(status(), body, place);
+            }
+            return this;
+        }
     }
 
     private record Idle(Connection connection, Deadline until) {}
+
+    static final Map<String, String> COMPRESSED = Map.of("Accept-Encoding", "deflate");
 
     private static final int MAX_MANAGERS = 3;
     private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(15);
@@ -117,7 +131,7 @@ final class Wire implements AutoCloseable {
         for (int attempt = 1; ; attempt++) {
             try {
                 T response = request.apply(asked);
-                asked.responsive.set(Deadline.in(RECENT));
+                asked.noteResponse();
                 return response;
             } catch (BeltException.Unreachable e) {
                 asked.responsive.set(Deadline.in(Duration.ZERO));
@@ -128,6 +142,14 @@ final class Wire implements AutoCloseable {
                 asked = next.get();
             }
         }
+    }
+
+    void noteResponse() {
+        responsive.set(Deadline.in(RECENT));
+    }
+
+    Patience patience() {
+        return usual;
     }
 
     boolean hasJustResponded() {
@@ -191,7 +213,7 @@ final class Wire implements AutoCloseable {
             throws IOException {
         var headers = new HashMap<>(more);
         if (method.equals("GET")) {
-            headers.put("Accept-Encoding", "deflate");
+            headers.putAll(COMPRESSED);
         } else if (!command.isEmpty()) {
             headers.put("X-Belt-Command", command);
         }
@@ -199,10 +221,7 @@ final class Wire implements AutoCloseable {
                 connection.exchange(method, path, place(), body, patience, headers);
         byte[] bytes = answer.readBody();
         release(connection, answer.reusable());
-        if (answer.status() >= 300) { // no manager redirects
-            throw ApiFailure.of(answer.status(), bytes, place());
-        }
-        return new Reply(answer, bytes);
+        return new Reply(answer, bytes).orThrow(place());
     }
 
     /// Requests a list and passes on each object as it arrives. The request is never repeated after the first object.
@@ -307,7 +326,7 @@ final class Wire implements AutoCloseable {
 
     /// Sends a request that turns its connection into a byte stream.
     TcpTunnel upgrade(String path, byte[] body) {
-        Connection connection = connect(usual);
+        Connection connection = Objects.requireNonNullElseGet(takeAlive(), () -> connect(usual));
         try {
             Connection.Answer answer =
                     connection.exchange(
@@ -391,7 +410,7 @@ final class Wire implements AutoCloseable {
         }
     }
 
-    private Connection connect(Patience patience) {
+    Connection connect(Patience patience) {
         try {
             return new Connection(
                     route.open(() -> TlsLink.open(credentials, route.locate(address), patience)));
@@ -450,7 +469,7 @@ final class Wire implements AutoCloseable {
         return cause != null;
     }
 
-    private BeltException lost(IOException e) {
+    BeltException lost(IOException e) {
         // with TLS 1.3 a server's refusal of the client certificate arrives with the first
         // response, or is lost when the server disconnects
         if (e instanceof SSLException || credentials.hasExpired()) {
@@ -472,7 +491,7 @@ final class Wire implements AutoCloseable {
     }
 
     /// One that was idle for long is not used: its machine may have lost power since, and would never answer.
-    private @Nullable Connection takeIdle() {
+    @Nullable Connection takeIdle() {
         synchronized (idle) {
             while (!idle.isEmpty() && idle.getFirst().until().passed()) {
                 idle.removeFirst().connection().close();
@@ -491,7 +510,7 @@ final class Wire implements AutoCloseable {
         return connection;
     }
 
-    private void release(Connection connection, boolean reusable) {
+    void release(Connection connection, boolean reusable) {
         if (!reusable) {
             connection.close();
             return;

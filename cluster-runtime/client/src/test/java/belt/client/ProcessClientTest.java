@@ -23,6 +23,8 @@ class ProcessClientTest {
     private static final String CUT = UPGRADE + "X-Belt-Confirm-End: 1\r\n\r\n" + ROW;
     private static final String COMPLETE = CUT + "\177\0\0\0\0\0\0\0";
 
+    private static final String EXITED = CUT + "\177\0\0\0\0\0\0\4\0\0\0\0";
+
     @TempDir private Path folder;
     private final ByteArrayOutputStream out = new ByteArrayOutputStream();
     private Answer exit = Answer.of(200, "{\"StatusCode\": 0}");
@@ -30,9 +32,14 @@ class ProcessClientTest {
     @ParameterizedTest
     @ValueSource(strings = {"exec", "run"})
     void onlyTheNodesConfirmationEndsTheOutput(String command) throws Exception {
-        assertThat(run(command, COMPLETE)).isZero();
+        assertThat(run(command, command.equals("exec") ? EXITED : COMPLETE)).isZero();
         assertThat(out).hasToString("row\n");
         assertLost(command, CUT);
+    }
+
+    @Test
+    void anEndWithoutAnExitCodeIsNoSuccess() {
+        assertLost("exec", COMPLETE);
     }
 
     @Test
@@ -66,12 +73,11 @@ class ProcessClientTest {
     private Answer answer(String request, String stream) {
         String state = "{\"Running\": false,  \"ExitCode\": 0}";
         return switch (request.replaceFirst("\\?.*", "")) {
-            case "POST /containers/c/exec" -> Answer.of(201, "{\"Id\": \"e\"}");
-            case "POST /exec/e/start", "POST /containers/c/attach" ->
+            case "POST /belt/v1/containers/c/exec", "POST /containers/c/attach" ->
                     new Answer(stream, ScriptedNode.Then.NEXT);
             case "POST /containers/c/start" -> Answer.of(204, "");
             case "POST /containers/c/wait" -> exit;
-            case "GET /exec/e/json" -> Answer.of(200, state);
+
             case "GET /containers/c/json" -> Answer.of(200, "{\"State\": " + state + "}");
             default -> Answer.of(404, request);
         };

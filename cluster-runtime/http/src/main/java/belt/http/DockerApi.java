@@ -6,6 +6,7 @@ import belt.http.json.JsonBodies;
 import belt.http.relay.Engine;
 import belt.http.relay.EnginePassThrough;
 import belt.http.relay.EngineRights;
+import belt.http.relay.ExecApi;
 import belt.http.relay.HostAccessGuard;
 import belt.http.relay.LeaderForwarder;
 import belt.http.server.ApiHandler;
@@ -77,6 +78,7 @@ public final class DockerApi {
             Consumer<LoopWork> background) {
         DockerApi api = new DockerApi(engine, own.beltVersion(), local, clock);
         Router router = api.routes();
+        new ExecApi(engine).addTo(router);
         var swarm =
                 new SwarmRoutes(
                         local, logs, forwarder, engine, api.passThrough, own, clock, networks);

@@ -186,13 +186,14 @@ class RightsTest {
     void whoeverChangesTheClusterItselfIsAnAdministrator() {
         assertThat(api.routes())
                 .filteredOn(route -> !route.method().matches("GET|HEAD"))
-                // Networks, tasks, images, binds, claims, logins and failure reports belong to
+                // Networks, tasks, containers, images, binds, claims, logins and failure reports
+                // belong to
                 // deployments. Resources are checked by kind, and relayed requests by the node that
                 // receives them. A preview changes nothing.
                 .filteredOn(route ->
                         route.pattern()
                                 .matches(
-                                        "/(swarm|nodes|belt/v1/(?!net|tasks|images|binds|claims|history/failures|resources|relay|preview|services/.*/(login|prefetch))).*"))
+                                        "/(swarm|nodes|belt/v1/(?!net|tasks|containers|images|binds|claims|history/failures|resources|relay|preview|services/.*/(login|prefetch))).*"))
                 .hasSizeGreaterThan(10)
                 .allMatch(route -> route.needed() == Permission.ADMIN);
         assertThat(api.routes())
@@ -241,6 +242,8 @@ class RightsTest {
                 assertThat(deployer.ask("POST", "/v1.41/containers/vpn/" + action, "").body())
                         .contains("has host access (privileged)");
             }
+            assertThat(deployer.ask("POST", "/belt/v1/containers/vpn/exec", "").body())
+                    .contains("has host access (privileged)");
             assertThat(
                             admin.ask("POST", "/containers/vpn/exec", "X-Belt-Role: deploy\r\n")
                                     .status())

@@ -1,5 +1,6 @@
 package belt.operations.access;
 
+import belt.client.Snapshot;
 import belt.core.StopRequest;
 import belt.model.group.GroupLabels;
 import belt.operations.access.api.ApiClients;
@@ -112,7 +113,8 @@ public final class AccessWiring {
                                 context.limits().timeout(), context.out(), context.interrupts()),
                         context.access(),
                         context.command(),
-                        needsEach);
+                        needsEach,
+                        snapshot());
         var targets =
                 new Apis.Targets(
                         context.selection().nodes(),
@@ -134,7 +136,22 @@ public final class AccessWiring {
     }
 
     public Polling polling() {
-        return new Polling(context.limits().timeout(), context.out(), context.interrupts());
+        return new Polling(
+                context.limits().timeout(), context.out(), context.interrupts(), snapshot());
+    }
+
+    /// The one that all clients of the command share.
+    public Snapshot snapshot() {
+        return context.connections()
+                .of(KeptSnapshot.class, KeptSnapshot.class, () -> new KeptSnapshot(new Snapshot()))
+                .snapshot();
+    }
+
+    private record KeptSnapshot(Snapshot snapshot) implements Connections.Kept {
+        @Override
+        public void end() {
+            snapshot.end();
+        }
     }
 
     public NodeSelection selection() {

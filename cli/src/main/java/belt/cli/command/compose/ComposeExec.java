@@ -7,10 +7,12 @@ import belt.cli.command.Spec;
 import belt.cli.command.swarm.TaskConsole;
 import belt.client.ClusterClient;
 import belt.client.ProcessClient;
+import belt.client.Read;
 import belt.client.ServiceSummary;
 import belt.client.TaskSummary;
 import belt.core.BeltException;
 import belt.model.ProjectMount;
+import belt.model.ServiceName;
 import belt.operations.applications.bind.Dumps;
 import belt.operations.applications.bind.LocalFiles;
 import belt.operations.applications.copy.BindOutput;
@@ -51,8 +53,15 @@ final class ComposeExec implements Command {
     @Override
     public int run(Call call) throws InterruptedException {
         project.requireUnambiguousCluster(call);
-        ClusterClient manager = call.apis().manager().client();
         String key = call.argument(0);
+        Read tasks = Read.tasksOfService(ServiceName.of(project.name(call), key));
+        try (var _ = call.apis().readAhead(List.of(Read.SERVICES, tasks, Read.NODES))) {
+            return exec(call, key);
+        }
+    }
+
+    private int exec(Call call, String key) throws InterruptedException {
+        ClusterClient manager = call.apis().manager().client();
         ServiceSummary service = project.deployed(call).services(manager, List.of(key)).getFirst();
         TaskSummary task =
                 DeployedProject.running(manager, service).stream()

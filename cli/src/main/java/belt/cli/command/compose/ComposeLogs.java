@@ -8,7 +8,10 @@ import belt.cli.command.Spec;
 import belt.cli.command.service.LogOptions;
 import belt.cli.command.service.LogPrinter;
 import belt.client.ClusterClient;
+import belt.client.Read;
+import belt.client.ServiceSummary;
 import belt.operations.applications.project.DeployedProject;
+import java.util.List;
 
 /// `belt compose logs`.
 final class ComposeLogs implements Command {
@@ -33,13 +36,22 @@ final class ComposeLogs implements Command {
 
     @Override
     public int run(Call call) throws InterruptedException {
-        project.name(call); // fails without a project, before connecting
-        ClusterClient manager = call.apis().manager().client();
-        LogPrinter printer = options.printer(call, manager, call.io().out());
-        if (options.query(call).tail() > 0) {
-            printer.hideTasks(DeployedProject.replaced(manager, project.services(call, manager)));
+        Read tasks = Read.tasksOfStack(project.name(call));
+        ClusterClient manager;
+        LogPrinter printer;
+        List<ServiceSummary> services;
+        try (var _ = call.apis().readAhead(List.of(Read.SERVICES, tasks, Read.NODES))) {
+            manager = call.apis().manager().client();
+            printer = options.printer(call, manager, call.io().out());
+            services = project.services(call, manager);
+            if (options.query(call).tail() > 0) {
+                printer.hideTasks(
+                        DeployedProject.replaced(
+                                manager.tasks().samples(services, tasks), services));
+            }
+            printer.prepare(services, tasks);
         }
-        printer.printServices(() -> project.services(call, manager));
+        printer.printServices(services, () -> project.services(call, manager));
         return Exit.DONE;
     }
 }

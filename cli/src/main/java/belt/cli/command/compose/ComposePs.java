@@ -12,6 +12,7 @@ import belt.cli.output.View;
 import belt.client.ClusterClient;
 import belt.client.ContainerDetails;
 import belt.client.NodeSummary;
+import belt.client.Read;
 import belt.client.ServiceSummary;
 import belt.client.TaskSamples;
 import belt.client.TaskSummary;
@@ -81,6 +82,13 @@ final class ComposePs implements Command {
 
     @Override
     public int run(Call call) throws InterruptedException {
+        Read tasks = Read.tasksOfStack(project.name(call));
+        try (var _ = call.apis().readAhead(List.of(Read.SERVICES, tasks, Read.NODES))) {
+            return list(call, tasks);
+        }
+    }
+
+    private int list(Call call, Read projectTasks) throws InterruptedException {
         DeployedProject deployed = project.deployed(call);
         ClusterClient manager = call.apis().manager().client();
         Map<String, NodeSummary> nodes =
@@ -90,7 +98,7 @@ final class ComposePs implements Command {
         var listed = new ArrayList<Listed>();
         var names = new LinkedHashSet<String>();
         List<ServiceSummary> selected = project.services(call, manager);
-        TaskSamples samples = manager.tasks().samples(selected, Map.of());
+        TaskSamples samples = manager.tasks().samples(selected, projectTasks);
         for (ServiceSummary service : selected) {
             Iterator<TaskSummary> tasks =
                     DeployedProject.tasks(samples, service)

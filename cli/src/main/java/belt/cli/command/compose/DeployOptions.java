@@ -85,7 +85,7 @@ final class DeployOptions {
         Compose compose;
         Application application;
         ClusterClient manager;
-        try (var connection = new EarlyConnection(call)) {
+        try (var connection = new EarlyConnection(call, project)) {
             compose = project.readStrictly(call, targets);
             overrides.accept(compose);
             compose.notices().forEach(call.out()::warn);

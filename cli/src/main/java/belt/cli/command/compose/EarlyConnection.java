@@ -1,6 +1,7 @@
 package belt.cli.command.compose;
 
 import belt.cli.command.Call;
+import belt.cli.command.stack.PlanningReads;
 import belt.client.ClusterClient;
 import belt.core.BeltException;
 import belt.operations.access.api.Apis;
@@ -8,22 +9,23 @@ import java.time.Duration;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 
-/// Connects to a manager while the project is being read. Its errors are reported after those of the project.
+/// Connects to a manager and requests the state for planning, while the project is being read. Its errors are reported after those of the project.
 final class EarlyConnection implements AutoCloseable {
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(2);
 
     private final FutureTask<ClusterClient> connection;
     private final Thread thread;
 
-    EarlyConnection(Call call) {
-        connection = prepare(call);
+    EarlyConnection(Call call, ProjectOptions project) {
+        connection = prepare(call, project);
         thread = Thread.ofPlatform().daemon().name("connect").start(connection);
     }
 
     /// Runs on the command's thread, because a {@link Call} is not thread-safe.
-    private static FutureTask<ClusterClient> prepare(Call call) {
+    private static FutureTask<ClusterClient> prepare(Call call, ProjectOptions project) {
         try {
             Apis apis = call.apis();
+            apis.readAhead(PlanningReads.of(project.name(call)));
             return new FutureTask<>(() -> apis.manager().client());
         } catch (BeltException e) {
             return new FutureTask<>(() -> {

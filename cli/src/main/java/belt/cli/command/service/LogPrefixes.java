@@ -1,9 +1,11 @@
 package belt.cli.command.service;
 
 import belt.client.ClusterClient;
+import belt.client.Read;
 import belt.client.ServiceSummary;
 import belt.client.TaskSummary;
 import belt.core.BeltException;
+import belt.operations.access.api.NodeIndex;
 import belt.operations.applications.service.TaskName;
 import java.util.HashMap;
 import java.util.List;
@@ -11,7 +13,6 @@ import java.util.Map;
 
 /// The task names in front of log lines, for example `web.1.k2j5q0x8y1ab@node1`. Thread-safe.
 final class LogPrefixes {
-    private static final int MAX_NAMED_IN_ADVANCE = 5;
 
     /// After this many lookups of single tasks, listing a service's tasks and all nodes saves round trips.
     private static final int LOOKUPS_PER_LISTING = 10;
@@ -30,15 +31,20 @@ final class LogPrefixes {
     }
 
     /// Call this before opening the log. Once the log occupies the connection, a lookup needs another TLS handshake.
-    synchronized void prepare(ServiceSummary service) {
-        services.put(service.id(), service);
-        if (service.spec().replicated() && service.desired() <= MAX_NAMED_IN_ADVANCE) {
-            var filters =
-                    Map.of("service", List.of(service.id()), "desired-state", List.of("running"));
-            client.tasks().list(filters, 1, MAX_NAMED_IN_ADVANCE).stream()
-                    .filter(task -> !task.nodeId().isEmpty())
-                    .limit(MAX_NAMED_IN_ADVANCE)
-                    .forEach(this::add);
+    synchronized void prepare(List<ServiceSummary> known, Read ofServices) {
+        known.forEach(service -> services.put(service.id(), service));
+        List<TaskSummary> tasks =
+                client.tasks().findAll(ofServices).orElse(List.of()).stream()
+                        .filter(task -> services.containsKey(task.serviceId()))
+                        .toList();
+        var nodes = new NodeIndex(client);
+        nodes.read(tasks.stream().map(TaskSummary::nodeId).toList());
+        for (TaskSummary task : tasks) {
+            nodes.find(task.nodeId())
+                    .ifPresent(node -> {
+                        hostnames.put(node.id(), node.hostname());
+                        add(task);
+                    });
         }
     }
 

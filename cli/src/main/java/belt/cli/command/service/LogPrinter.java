@@ -5,16 +5,20 @@ import belt.client.ClusterClient;
 import belt.client.LogClient;
 import belt.client.LogStream;
 import belt.client.NodeSummary;
+import belt.client.Read;
 import belt.client.ServiceSummary;
 import belt.core.BeltException;
 import belt.core.Deadline;
+import belt.core.Fanout;
 import belt.core.NameRanges;
+import belt.core.Outcome;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
@@ -58,41 +62,65 @@ public final class LogPrinter {
         print(client.logs().task(id, query));
     }
 
-    public void printService(ServiceSummary service) {
+    /// Looks up the names of tasks before their logs are printed.
+    ///
+    /// @param tasks includes those of these services
+    public void prepare(List<ServiceSummary> services, Read tasks) {
         if (prefixed) {
-            prefixes.prepare(service);
+            prefixes.prepare(services, tasks);
         }
+    }
+
+    public void printService(ServiceSummary service) {
         print(client.logs().service(service.id(), query));
     }
 
-    /// @param services called repeatedly while following, so that new services appear too
-    public void printServices(Supplier<List<ServiceSummary>> services) throws InterruptedException {
-        printServices(services, () -> false);
+    /// @param later called repeatedly while following, so that new services appear too
+    public void printServices(List<ServiceSummary> services, Supplier<List<ServiceSummary>> later)
+            throws InterruptedException {
+        printServices(services, later, () -> false);
     }
 
     /// @param finished ends following, after one more interval for the last lines
     public void printServices(Supplier<List<ServiceSummary>> services, Deadline.Condition finished)
             throws InterruptedException {
+        printServices(services.get(), services, finished);
+    }
+
+    private void printServices(
+            List<ServiceSummary> services,
+            Supplier<List<ServiceSummary>> later,
+            Deadline.Condition finished)
+            throws InterruptedException {
         if (query.follow()) {
-            follow(services, finished);
+            follow(services, later, finished);
             return;
         }
-        BeltException.OperationFailed incomplete = null;
-        for (ServiceSummary service : services.get()) {
-            try {
-                printInOrder(
-                        openWithTimestamps(service),
-                        new LogBacklog(query.timestamps(), this::printLine));
-            } catch (BeltException.OperationFailed e) {
-                incomplete = e; // an unavailable node must not hide the logs of other services
-            }
-        }
-        if (incomplete != null) {
-            throw incomplete;
+        var failures = new ArrayList<BeltException.OperationFailed>();
+        client.logs()
+                .services(
+                        services.stream().map(ServiceSummary::id).toList(),
+                        withTimestamps(),
+                        log -> {
+                            try {
+                                printInOrder(
+                                        log.get(),
+                                        new LogBacklog(query.timestamps(), this::printLine));
+                            } catch (BeltException.OperationFailed e) {
+                                failures.add(
+                                        e); // an unavailable node must not hide the logs of other
+                                // services
+                            }
+                        });
+        if (!failures.isEmpty()) {
+            throw failures.getLast();
         }
     }
 
-    private void follow(Supplier<List<ServiceSummary>> services, Deadline.Condition finished)
+    private void follow(
+            List<ServiceSummary> first,
+            Supplier<List<ServiceSummary>> later,
+            Deadline.Condition finished)
             throws InterruptedException {
         var streams = new HashMap<String, LogStream>();
         var backlogs = new ArrayList<LogBacklog>();
@@ -103,19 +131,15 @@ public final class LogPrinter {
             boolean last;
             do {
                 last = finished.holds();
-                for (ServiceSummary service : services.get()) {
-                    if (!streams.containsKey(service.id())) {
-                        LogStream log = openWithTimestamps(service);
-                        streams.put(service.id(), log);
-                        var backlog = new LogBacklog(query.timestamps(), this::printLine);
-                        backlogs.add(backlog);
-                        var _ = readers.submit(() -> printInOrder(log, backlog), true);
-                        var _ =
-                                readers.submit(() -> {
-                                    backlog.releaseWhenQuiet();
-                                    return false;
-                                });
-                    }
+                for (LogStream log : openNew(streams.isEmpty() ? first : later.get(), streams)) {
+                    var backlog = new LogBacklog(query.timestamps(), this::printLine);
+                    backlogs.add(backlog);
+                    var _ = readers.submit(() -> printInOrder(log, backlog), true);
+                    var _ =
+                            readers.submit(() -> {
+                                backlog.releaseWhenQuiet();
+                                return false;
+                            });
                 }
                 Future<Boolean> reader =
                         readers.poll(LIST_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
@@ -136,11 +160,39 @@ public final class LogPrinter {
         }
     }
 
-    private LogStream openWithTimestamps(ServiceSummary service) {
-        return client.logs()
-                .service(
-                        service.id(),
-                        new LogClient.Query(query.tail(), query.follow(), query.since(), true));
+    /// Opens the logs that are not open yet, concurrently because each needs its own connection.
+    ///
+    /// @param streams by service ID; receives the new ones even if another fails
+    private List<LogStream> openNew(List<ServiceSummary> services, Map<String, LogStream> streams)
+            throws InterruptedException {
+        List<Fanout.Job<LogStream>> jobs =
+                services.stream()
+                        .map(ServiceSummary::id)
+                        .filter(id -> !streams.containsKey(id))
+                        .map(id ->
+                                new Fanout.Job<>(
+                                        id, () -> client.logs().service(id, withTimestamps())))
+                        .toList();
+        var opened = new ArrayList<LogStream>();
+        var failures = new ArrayList<BeltException>();
+        for (Outcome<LogStream> outcome :
+                new Fanout(ClusterClient.MAX_CONCURRENT_REQUESTS).run(jobs)) {
+            switch (outcome) {
+                case Outcome.Done(var id, var log) -> {
+                    streams.put(id, log);
+                    opened.add(log);
+                }
+                case Outcome.Failed(_, var problem) -> failures.add(problem);
+            }
+        }
+        if (!failures.isEmpty()) {
+            throw failures.getFirst();
+        }
+        return opened;
+    }
+
+    private LogClient.Query withTimestamps() {
+        return new LogClient.Query(query.tail(), query.follow(), query.since(), true);
     }
 
     private void printInOrder(LogStream log, LogBacklog backlog) {

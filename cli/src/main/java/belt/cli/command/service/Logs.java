@@ -7,7 +7,9 @@ import belt.cli.command.Opt;
 import belt.cli.command.Spec;
 import belt.client.ClusterClient;
 import belt.client.LogClient;
+import belt.client.Read;
 import belt.client.ServiceSummary;
+import belt.client.Snapshot;
 import belt.client.TaskSummary;
 import belt.core.BeltException;
 import belt.core.StackLabel;
@@ -61,16 +63,28 @@ final class Logs implements Command {
             return new UnitLog(call, own.get(), query.tail(), query.follow())
                     .print(call.argument(0));
         }
-        ClusterClient client = call.apis().manager().client();
-        LogPrinter printer = options.printer(call, client, call.io().err());
         String target = call.argument(0);
-        Optional<ServiceSummary> service = client.services().find(target);
-        if (service.isPresent()) {
-            printer.printService(service.get());
-        } else if (!servicesOf(client, target).isEmpty()) {
-            printer.printServices(() -> servicesOf(client, target));
-        } else {
-            printer.printTask(requireTask(client, target).id());
+        Read ofService = Read.tasksOfService(target);
+        Read ofStack = Read.tasksOfStack(target);
+        try (Snapshot snapshot =
+                call.apis()
+                        .readAhead(List.of(Read.service(target), ofService, ofStack, Read.NODES))) {
+            ClusterClient client = call.apis().manager().client();
+            LogPrinter printer = options.printer(call, client, call.io().err());
+            Optional<ServiceSummary> service = client.services().find(target);
+            List<ServiceSummary> services =
+                    service.map(List::of).orElseGet(() -> servicesOf(client, target));
+            if (!services.isEmpty()) {
+                printer.prepare(services, service.isPresent() ? ofService : ofStack);
+            }
+            snapshot.end();
+            if (service.isPresent()) {
+                printer.printService(service.get());
+            } else if (!services.isEmpty()) {
+                printer.printServices(services, () -> servicesOf(client, target));
+            } else {
+                printer.printTask(requireTask(client, target).id());
+            }
         }
         return Exit.DONE;
     }

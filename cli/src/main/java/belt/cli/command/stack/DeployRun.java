@@ -76,7 +76,7 @@ public final class DeployRun {
                         .namingCluster()
                         .binding(plan.inputs())
                         .summarizing()
-                        .checking(deployment::prepare)
+                        .preparing(deployment::prepare)
                         .guarded(() -> deployment.confirmRisks(call.risks()))
                         .guarded(guard, RelocationGuard::confirmUpdate)
                         .guarded(() -> ports.confirm(call.risks(), this::askToOpen));

@@ -76,6 +76,7 @@ public final class StackDeploy implements Command {
 
     private int deploy(Call call, String name, Application application)
             throws InterruptedException {
+        call.apis().readAhead(PlanningReads.of(name));
         ClusterClient manager = call.apis().manager().client();
         var options =
                 new StackPlanner.Options(

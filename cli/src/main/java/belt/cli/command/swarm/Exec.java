@@ -10,6 +10,7 @@ import belt.cli.problem.CliProblem;
 import belt.client.ClusterClient;
 import belt.client.NodeSummary;
 import belt.client.ProcessClient;
+import belt.client.Read;
 import belt.client.ServiceSummary;
 import belt.client.TaskSummary;
 import belt.core.BeltException;
@@ -27,7 +28,6 @@ import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -105,7 +105,14 @@ final class Exec implements Command {
         }
         if (hasNodes || machine.isEmpty()) {
             Optional<TaskSummary> task = Optional.empty();
-            try {
+            String service = TaskName.find(where).map(TaskName::service).orElse(where);
+            try (var _ =
+                    call.apis()
+                            .readAhead(
+                                    List.of(
+                                            Read.service(service),
+                                            Read.tasksOfService(service),
+                                            Read.NODES))) {
                 ClusterClient client = call.apis().manager().client();
                 task = task(client, where);
                 if (task.isPresent()) {
@@ -246,7 +253,10 @@ final class Exec implements Command {
         }
         List<TaskSummary> tasks =
                 slot.map(each -> each.tasks(client, service))
-                        .orElseGet(() -> client.tasks().sample(service, Map.of()).tasks());
+                        .orElseGet(() ->
+                                client.tasks()
+                                        .samples(List.of(service), Read.tasksOfService(wanted))
+                                        .of(service));
         if (tasks.isEmpty() && slot.filter(each -> !each.slot().matches("\\d+")).isPresent()) {
             return Optional.empty(); // such as the machine web.example
         }

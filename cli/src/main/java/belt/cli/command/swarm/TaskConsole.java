@@ -10,6 +10,7 @@ import belt.core.BeltException;
 import belt.core.Deadline;
 import belt.model.NodeState;
 import belt.operations.access.api.Apis;
+import belt.operations.access.api.NodeIndex;
 import belt.provider.Machine;
 import java.io.IOException;
 import java.io.InputStream;
@@ -38,8 +39,16 @@ public final class TaskConsole {
             Call call, TaskSummary task, ProcessClient.ExecRequest request, boolean terminal)
             throws InterruptedException {
         ProcessClient node = node(call, task).processes();
-        if (choosesApi(call, node, task, terminal)) {
-            return withStreams(call, streams -> node.exec(task.containerId(), request, streams));
+        if (usesApi(call) || !terminal) {
+            try {
+                return withStreams(
+                        call, streams -> node.exec(task.containerId(), request, streams));
+            } catch (BeltException e) {
+                if (usesApi(call) || !ProcessClient.isUnavailable(e)) {
+                    throw e;
+                }
+                call.out().detail("using the docker CLI: " + e.getMessage());
+            }
         }
         var words = new ArrayList<>(List.of("exec"));
         if (request.detached()) {
@@ -124,7 +133,7 @@ public final class TaskConsole {
     public static ClusterClient node(Call call, TaskSummary task) throws InterruptedException {
         Apis apis = call.apis();
         ClusterClient manager = apis.recentManager();
-        NodeSummary node = manager.nodes().require(task.nodeId());
+        NodeSummary node = new NodeIndex(manager).require(task.nodeId());
         return apis.ofNode(node, apis.machineNodes(manager, List.of(node.hostname())));
     }
 
@@ -166,7 +175,7 @@ public final class TaskConsole {
         } catch (BeltException.InvalidInput | BeltException.Conflict | BeltException.NotFound e) {
             // The Docker CLI exits with 1 if the engine refuses, and a terminal must not change
             // that.
-            throw usesApi(call)
+            throw usesApi(call) || ProcessClient.isUnavailable(e)
                     ? e
                     : new BeltException.OperationFailed(
                             e.code(), String.valueOf(e.getMessage()), e);
@@ -179,7 +188,9 @@ public final class TaskConsole {
     private static int run(Call call, TaskSummary task, List<String> words, boolean terminal)
             throws InterruptedException {
         Apis apis = call.apis();
-        Machine machine = apis.requireMachine(apis.recentManager().nodes().require(task.nodeId()));
+        ClusterClient manager = apis.recentManager();
+        Machine machine = apis.requireMachine(new NodeIndex(manager).require(task.nodeId()));
+        manager.endSnapshot(); // docker's changes do not end it
         Optional<DockerCli> cli = DockerCli.find(call);
         return new AttachedDocker(call, apis, machine)
                 .run(

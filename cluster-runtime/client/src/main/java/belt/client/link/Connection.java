@@ -6,9 +6,9 @@ import java.io.EOFException;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
 import java.net.SocketTimeoutException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.zip.InflaterInputStream;
 import org.apache.hc.core5.http.ClassicHttpRequest;
@@ -143,6 +143,22 @@ public final class Connection implements AutoCloseable {
         return answer(request);
     }
 
+    /// Sends `GET` requests without waiting for their responses, which {@link #receive} returns in the same order.
+    public void sendAll(List<String> paths, String host, Map<String, String> headers)
+            throws IOException {
+        for (String path : paths) {
+            write(request("GET", path, host, headers));
+        }
+        unsent.flush(link.output());
+    }
+
+    /// Reads the head of the next response to {@link #sendAll}.
+    public Answer receive(Patience waits) throws IOException {
+        patience = waits;
+        link.limitReads(waits.connect());
+        return answer(new BasicClassicHttpRequest("GET", "/"));
+    }
+
     /// Sends a `POST` with a body of any length, and reads the response's head.
     public Answer upload(
             String path, String host, Upload body, Patience waits, Map<String, String> headers)
@@ -193,14 +209,17 @@ public final class Connection implements AutoCloseable {
     private void send(ClassicHttpRequest request, byte[] body, Patience waits) throws IOException {
         patience = waits;
         link.limitReads(waits.connect());
-        OutputStream out = link.output();
+        write(request);
+        unsent.write(body, link.output());
+        unsent.flush(link.output());
+    }
+
+    private void write(ClassicHttpRequest request) throws IOException {
         try {
-            new DefaultHttpRequestWriter().write(request, unsent, out);
+            new DefaultHttpRequestWriter().write(request, unsent, link.output());
         } catch (HttpException e) {
             throw new IOException("invalid HTTP request: " + e.getMessage(), e);
         }
-        unsent.write(body, out);
-        unsent.flush(out);
     }
 
     /// The last chunk is sent only after a complete body.

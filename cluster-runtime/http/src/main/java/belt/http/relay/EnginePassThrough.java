@@ -26,6 +26,11 @@ public final class EnginePassThrough implements ApiHandler {
 
     @Override
     public void answer(Exchange exchange) throws IOException, InterruptedException {
+        answer(exchange, HijackRelay.Ending.EMPTY);
+    }
+
+    void answer(Exchange exchange, HijackRelay.Ending ending)
+            throws IOException, InterruptedException {
         if (StreamedBodies.hasDocument(exchange)) {
             exchange.body(OlderEngine.BODY_LIMIT_BYTES);
         }
@@ -50,7 +55,7 @@ public final class EnginePassThrough implements ApiHandler {
         Relay relay = new Relay(exchange, new FromEngine(engine), target, body);
         StreamType.of(exchange, engine, known).ifPresent(relay::called);
         if (!ContainerLogClient.matches(exchange)) {
-            relay.confirmingEnd().run();
+            relay.confirmingEnd(ending).run();
             return;
         }
         var client = new ContainerLogClient(exchange);

@@ -35,7 +35,17 @@ final class HijackRelay extends AbstractConnection implements Connection.Upgrade
         CONFIRMED_PROCESS
     }
 
+    /// Provides the payload of the frame of {@link OutputEnd}, once the output has ended.
+    @FunctionalInterface
+    interface Ending {
+        Ending EMPTY = () -> new byte[0];
+
+        /// @throws IOException resets the connection instead
+        byte[] payload() throws IOException, InterruptedException;
+    }
+
     private final Content content;
+    private final Ending ending;
     private final Upstream engine;
     private final ByteBuffer early;
     private final AtomicInteger openDirections = new AtomicInteger(2);
@@ -50,8 +60,10 @@ final class HijackRelay extends AbstractConnection implements Connection.Upgrade
             Executor executor,
             Upstream engine,
             ByteBuffer early,
-            Content content) {
+            Content content,
+            Ending ending) {
         super(client, executor);
+        this.ending = ending;
         this.content = content;
         this.engine = engine;
         this.early = early;
@@ -197,13 +209,21 @@ final class HijackRelay extends AbstractConnection implements Connection.Upgrade
                 write(buffer);
             }
             if (content == Content.CONFIRMED_PROCESS) {
-                write(ByteBuffer.allocate(8).put(0, OutputEnd.STREAM));
+                byte[] payload = ending.payload();
+                write(
+                        ByteBuffer.allocate(8 + payload.length)
+                                .put(0, OutputEnd.STREAM)
+                                .putInt(4, payload.length)
+                                .put(8, payload));
             }
             resetOnClose(false);
             outputEnded = true;
             getEndPoint().shutdownOutput();
             end(null);
         } catch (IOException e) {
+            end(e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
             end(e);
         }
     }

@@ -51,6 +51,7 @@ final class Relay {
     private final boolean repeatable;
     private volatile boolean clientGone;
     private boolean confirmsEnd;
+    private HijackRelay.Ending ending = HijackRelay.Ending.EMPTY;
     private Call.Part out;
     private @Nullable String streamType;
     private @Nullable BooleanSupplier expected;
@@ -88,7 +89,8 @@ final class Relay {
     }
 
     /// Confirms the end of a hijacked stream if the client asks for it. Only the relay next to the engine can.
-    Relay confirmingEnd() {
+    Relay confirmingEnd(HijackRelay.Ending with) {
+        ending = with;
         confirmsEnd = exchange.header(OutputEnd.HEADER) != null;
         return this;
     }
@@ -248,7 +250,8 @@ final class Relay {
                         call.takeRest(),
                         confirmsEnd
                                 ? HijackRelay.Content.CONFIRMED_PROCESS
-                                : HijackRelay.Content.PROCESS));
+                                : HijackRelay.Content.PROCESS,
+                        ending));
         exchange.finish();
     }
 }

@@ -25,7 +25,8 @@ public final class SocketRelay {
                                     connection.getConnector().getExecutor(),
                                     new TcpUpstream(socket, socket),
                                     ByteBuffer.allocate(0),
-                                    HijackRelay.Content.BYTES));
+                                    HijackRelay.Content.BYTES,
+                                    HijackRelay.Ending.EMPTY));
         } catch (IOException e) {
             socket.close();
             throw e;

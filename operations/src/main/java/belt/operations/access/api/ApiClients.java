@@ -4,6 +4,7 @@ import belt.client.ChangePolicy;
 import belt.client.ClusterClient;
 import belt.client.Credentials;
 import belt.client.NodeSummary;
+import belt.client.Snapshot;
 import belt.client.link.Link;
 import belt.client.link.Patience;
 import belt.client.link.Route;
@@ -44,6 +45,7 @@ public final class ApiClients {
     private final Access access;
     private final List<String> command;
     private final boolean needsEach;
+    private final Snapshot snapshot;
 
     /// @param command the command line, for the cluster's history
     /// @param needsEach whether a node that hangs is waited for until the timeout
@@ -55,7 +57,9 @@ public final class ApiClients {
             ApiWaits waits,
             Access access,
             List<String> command,
-            boolean needsEach) {
+            boolean needsEach,
+            Snapshot snapshot) {
+        this.snapshot = snapshot;
         this.certificate = certificate;
         this.blocked = blocked;
         this.routes = routes;
@@ -80,12 +84,13 @@ public final class ApiClients {
                         own.certificate()),
                 _ ->
                         ClusterClient.of(
-                                own,
-                                host,
-                                port(),
-                                route(machine, socket),
-                                patience(machine, () -> true),
-                                policy()));
+                                        own,
+                                        host,
+                                        port(),
+                                        route(machine, socket),
+                                        patience(machine, () -> true),
+                                        policy())
+                                .sharing(snapshot));
     }
 
     /// A client that reaches a worker through a manager. The inventory need not have its machine.
@@ -97,12 +102,13 @@ public final class ApiClients {
                 node.id(),
                 _ ->
                         ClusterClient.of(
-                                certificate.credentials(),
-                                host,
-                                port(),
-                                new ManagerRelay(apis, node, host, fallback),
-                                waits.of(node.hostname(), needsEach, () -> true),
-                                policy()));
+                                        certificate.credentials(),
+                                        host,
+                                        port(),
+                                        new ManagerRelay(apis, node, host, fallback),
+                                        waits.of(node.hostname(), needsEach, () -> true),
+                                        policy())
+                                .sharing(snapshot));
     }
 
     private ChangePolicy policy() {
@@ -196,6 +202,10 @@ public final class ApiClients {
         } catch (IOException _) {
             return false;
         }
+    }
+
+    Snapshot snapshot() {
+        return snapshot;
     }
 
     OperatorCertificate certificate() {

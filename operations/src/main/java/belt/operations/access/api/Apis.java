@@ -3,6 +3,8 @@ package belt.operations.access.api;
 import belt.client.ClusterClient;
 import belt.client.Credentials;
 import belt.client.NodeSummary;
+import belt.client.Read;
+import belt.client.Snapshot;
 import belt.client.link.Patience;
 import belt.core.BeltException;
 import belt.operations.access.ssh.ApiRoutes;
@@ -55,6 +57,9 @@ public final class Apis implements Connections.Kept {
             Optional<String> ownAddress,
             boolean managersOnly,
             Supplier<List<String>> knownManagers) {}
+
+    /// In a larger cluster, another round trip for a few nodes takes less time than the list of all.
+    private static final int MAX_NODES_READ_AHEAD = 100;
 
     private final ClusterState cluster;
     private final ApiClients clients;
@@ -185,6 +190,11 @@ public final class Apis implements Connections.Kept {
         return cluster.inventory().machines();
     }
 
+    /// Whether the command runs with a pipeline's credential.
+    public boolean isPipeline() {
+        return targets.managersOnly();
+    }
+
     /// False until the cluster has certificates.
     public boolean hasCredentials() {
         return clients.certificate().isAvailable();
@@ -217,6 +227,15 @@ public final class Apis implements Connections.Kept {
     /// Like {@link #manager}, but without a new search while the last manager keeps responding. For a series of requests that change no machine.
     public ClusterClient recentManager() throws InterruptedException {
         return failover.recentManager();
+    }
+
+    /// Begins the command's {@link Snapshot}, which the next search for a manager reads. It ends when it is closed, and before any change,
+    /// {@link Polling} or confirmation.
+    public Snapshot readAhead(List<Read> reads) {
+        boolean large = machines().size() > MAX_NODES_READ_AHEAD;
+        clients.snapshot()
+                .begin(reads.stream().filter(read -> !(large && read.growsWithNodes())).toList());
+        return clients.snapshot();
     }
 
     /// Makes a change that may be made twice, and repeats it if the managers elect a leader meanwhile. The first attempt is made

@@ -2,6 +2,7 @@ package belt.operations.access.api;
 
 import belt.client.ClusterClient;
 import belt.client.NodeSummary;
+import belt.client.Read;
 import belt.core.BeltException;
 import belt.model.NodeState;
 import belt.operations.workspace.state.ClusterState;
@@ -73,7 +74,7 @@ public final class MachineNodes {
     /// The mapping for these names only, without reading all nodes of a large cluster.
     public static MachineNodes lookUp(
             ClusterState cluster, ClusterClient manager, List<String> names) {
-        if (names.size() > MAX_NAMES_IN_A_REQUEST) {
+        if (names.size() > MAX_NAMES_IN_A_REQUEST || manager.hasRead(Read.NODES)) {
             return of(cluster, manager.nodes().list());
         }
         List<Machine> machines = cluster.inventory().read().machines();

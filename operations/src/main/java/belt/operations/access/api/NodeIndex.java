@@ -2,6 +2,8 @@ package belt.operations.access.api;
 
 import belt.client.ClusterClient;
 import belt.client.NodeSummary;
+import belt.client.Read;
+import belt.core.BeltException;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -45,7 +47,7 @@ public final class NodeIndex {
                 ids.stream()
                         .filter(id -> !id.isEmpty() && !byId.containsKey(id) && asked.add(id))
                         .toList();
-        if (unread.size() > MAX_IDS) {
+        if (unread.size() > MAX_IDS || client.hasRead(Read.NODES)) {
             all();
             return;
         }
@@ -61,6 +63,12 @@ public final class NodeIndex {
                                                             unread.size(),
                                                             from + IDS_IN_A_REQUEST)))));
         }
+    }
+
+    /// @throws BeltException.NotFound if there is none
+    public NodeSummary require(String id) {
+        return (client.hasRead(Read.NODES) ? find(id) : Optional.<NodeSummary>empty())
+                .orElseGet(() -> client.nodes().require(id));
     }
 
     public Optional<NodeSummary> find(String id) {

@@ -1,6 +1,7 @@
 package belt.operations.access.api;
 
 import belt.client.ClientProblem;
+import belt.client.Snapshot;
 import belt.core.BeltException;
 import belt.core.Deadline;
 import belt.core.ProblemCode;
@@ -23,17 +24,25 @@ public final class Polling {
     private final StopRequest stop;
     private final LongSupplier advances;
     private final boolean backsOff;
+    private final Snapshot snapshot;
 
     public Polling(Duration timeout, Reporter out, StopRequest stop) {
-        this(timeout, out, stop, () -> 0, true);
+        this(timeout, out, stop, new Snapshot());
+    }
+
+    /// @param snapshot is ended before the first attempt
+    public Polling(Duration timeout, Reporter out, StopRequest stop, Snapshot snapshot) {
+        this(timeout, out, stop, snapshot, () -> 0, true);
     }
 
     private Polling(
             Duration timeout,
             Reporter out,
             StopRequest stop,
+            Snapshot snapshot,
             LongSupplier advances,
             boolean backsOff) {
+        this.snapshot = snapshot;
         this.backsOff = backsOff;
         this.advances = advances;
         this.timeout = timeout;
@@ -43,12 +52,12 @@ public final class Polling {
 
     /// The same with a timeout that starts again whenever the counter changes.
     public Polling whileAdvancing(LongSupplier counter) {
-        return new Polling(timeout, out, stop, counter, backsOff);
+        return new Polling(timeout, out, stop, snapshot, counter, backsOff);
     }
 
     /// The same for a request that the manager holds open on purpose, so that a late response does not lengthen the pause.
     public Polling withoutBackoff() {
-        return new Polling(timeout, out, stop, advances, false);
+        return new Polling(timeout, out, stop, snapshot, advances, false);
     }
 
     /// @return false after the timeout
@@ -60,6 +69,7 @@ public final class Polling {
     /// @param trouble receives the reason why the last attempt failed
     private boolean until(AtomicReference<String> trouble, Deadline.Condition condition)
             throws InterruptedException {
+        snapshot.end();
         Deadline deadline = Deadline.in(timeout);
         Deadline dead = Deadline.in(ApiWaits.STANDSTILL);
         Deadline quiet = Deadline.in(MAX_INTERVAL);

@@ -86,6 +86,7 @@ public record VolumeSurvey(Map<String, NodeVolumes> answers, List<NodeSummary> d
             if (silent.isEmpty()) {
                 return new VolumeSurvey(Map.copyOf(answers), List.copyOf(down));
             }
+            manager.endSnapshot();
             String name = silent.getFirst().hostname();
             if (!deadline.pause(RETRY_INTERVAL)) {
                 throw new BeltException.Unreachable(

@@ -5,6 +5,7 @@ import belt.client.ClusterClient;
 import belt.client.ContainerDetails;
 import belt.client.NodeQuery;
 import belt.client.NodeSummary;
+import belt.client.Read;
 import belt.client.ServiceSummary;
 import belt.client.SessionClient;
 import belt.client.TaskSamples;
@@ -94,7 +95,10 @@ public final class DeployedProject {
 
     /// Those of {@link #tasks} whose container is running, including while it waits for its first health check.
     public static List<TaskSummary> running(ClusterClient manager, ServiceSummary service) {
-        return tasks(manager, service)
+        return tasks(
+                        manager.tasks()
+                                .samples(List.of(service), Read.tasksOfService(service.name())),
+                        service)
                 .filter(task ->
                         task.running()
                                 || (task.state() == TaskState.STARTING
@@ -135,8 +139,7 @@ public final class DeployedProject {
     }
 
     /// The IDs of the ended tasks whose containers have been replaced.
-    public static Set<String> replaced(ClusterClient manager, List<ServiceSummary> services) {
-        TaskSamples samples = manager.tasks().samples(services, Map.of());
+    public static Set<String> replaced(TaskSamples samples, List<ServiceSummary> services) {
         var ids = new HashSet<String>();
         for (ServiceSummary service : services) {
             List<TaskSummary> tasks =
@@ -188,7 +191,7 @@ public final class DeployedProject {
     /// Inspects the containers of running and interrupted tasks concurrently, and returns them by task id. Those whose node
     /// cannot tell are missing.
     ///
-    /// @param direct for a single node, which every role may ask, and for the nodes that do not answer through the leader
+    /// @param direct for the roles that may not ask through the leader, and for the nodes that do not answer there
     private Map<String, ContainerDetails> containers(List<TaskSummary> tasks, Inspection direct)
             throws InterruptedException {
         List<TaskSummary> running =
@@ -203,7 +206,9 @@ public final class DeployedProject {
         }
         ClusterClient manager = manager();
         var outcomes = new HashMap<String, Outcome<ContainerDetails>>();
-        if (running.stream().map(TaskSummary::nodeId).distinct().count() > 1) {
+        // A pipeline's role rarely allows this.
+        if (!apis.isPipeline()
+                || running.stream().map(TaskSummary::nodeId).distinct().count() > 1) {
             outcomes.putAll(inspectThroughLeader(manager, running));
         }
         inspectDirectly(

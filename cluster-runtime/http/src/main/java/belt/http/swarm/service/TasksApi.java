@@ -121,7 +121,7 @@ public final class TasksApi {
         boolean narrowed =
                 Stream.of("id", "name", "label", "desired-state", "runtime").anyMatch(filters::has);
         boolean byAge = filters.has("_up-to-date");
-        for (Collection<Task> some : candidates(view, services, nodes)) {
+        for (Collection<Task> some : candidates(view, filters, services, nodes)) {
             for (Task task : some) {
                 NodeId node = task.nodeId();
                 if (selection.covers(task)
@@ -142,9 +142,15 @@ public final class TasksApi {
     }
 
     private static List<Collection<Task>> candidates(
-            View view, Set<ServiceId> services, Set<NodeId> nodes) {
+            View view, Filters filters, Set<ServiceId> services, Set<NodeId> nodes) {
         if (!services.isEmpty()) {
             return services.stream().map(view::tasksOf).toList();
+        }
+        if (nodes.isEmpty() && filters.has("label")) {
+            return view.services().stream()
+                    .filter(service -> filters.labels("label", service.spec().labels()))
+                    .map(service -> view.tasksOf(service.id()))
+                    .toList();
         }
         return nodes.isEmpty() ? List.of(view.tasks()) : nodes.stream().map(view::tasksOn).toList();
     }

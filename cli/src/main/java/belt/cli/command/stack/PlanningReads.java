@@ -1,0 +1,31 @@
+package belt.cli.command.stack;
+
+import belt.client.Read;
+import belt.client.SharedFile;
+import belt.model.state.ImageTags;
+import belt.model.state.OpenAdoption;
+import belt.model.state.StackReleases;
+import java.util.List;
+
+/// What the plan and the checks of a deployment usually read. A read that is missing here costs a round trip each time.
+public final class PlanningReads {
+    private PlanningReads() {}
+
+    public static List<Read> of(String stack) {
+        return List.of(
+                Read.NETWORKS,
+                Read.files(SharedFile.Kind.SECRET),
+                Read.files(SharedFile.Kind.CONFIG),
+                Read.SERVICES,
+                Read.NODES,
+                Read.CLAIMS,
+                Read.NODE_VOLUMES,
+                Read.IMAGES,
+                Read.LEADER_FEATURES,
+                Read.RESERVED_PORTS,
+                Read.TASK_BUDGET,
+                Read.resources(ImageTags.KIND, ImageTags.NAME),
+                Read.resources(OpenAdoption.KIND, stack),
+                Read.resources(StackReleases.KIND, stack));
+    }
+}
