@@ -152,12 +152,13 @@ class ArchitectureTest extends ArchitectureContract {
                                 .check(main()));
     }
 
-    /// `ApiRequests` refuses the changes of a read-only client, and `ApiClients` makes the clients of a plan read-only.
+    /// `ApiRequests` refuses the changes of a read-only client, and `ApiClients` makes the clients of a plan read-only. A `Pipeline`, which
+    /// `Snapshot` uses too, can only send `GET`.
     @Test
     void noChangeOfAClusterBypassesThePolicy() {
         noClasses()
                 .that()
-                .haveNameNotMatching("belt\\.client\\.(ApiRequests|Wire)")
+                .haveNameNotMatching("belt\\.client\\.(ApiRequests|Wire|Pipeline|Snapshot)")
                 .should()
                 .accessTargetWhere(
                         describe(
