@@ -366,9 +366,13 @@ public final class CannedApi implements AutoCloseable {
                     exchange,
                     200,
                     "[{\"Payload\":\"" + Base64.getEncoder().encodeToString(report) + "\"}]");
-        } else if (path.startsWith(
-                "/belt/v1/mirror")) { // commands then use the local directory alone
+        return;
+}
+        // Commands then use the local directory alone, and the docker CLI.
+        if (path.startsWith("/belt/v1/mirror") || path.startsWith("/belt/v1/containers/")) {
             reply(exchange, 404, "{\"message\":\"page not found\"}");
+        } else if (path.equals("/belt/v1/sessions/query")) {
+            reply(exchange, 200, "[]");
         } else if (path.equals("/belt/v1/preview")) {
             reply(exchange, 200, "{}");
         } else if (!method.equals("GET")) {
