@@ -78,7 +78,7 @@ enum Interruption {
     }
 
     /// belt's commands; the one that runs hands out what receives its signals.
-    private record Tapped(Tree tree, CompletableFuture<Interrupts> interrupts) implements Catalog {
+    record Tapped(Tree tree, CompletableFuture<Interrupts> interrupts) implements Catalog {
         @Override
         public List<String> names() {
             return tree.names();

@@ -1,23 +1,34 @@
 package belt.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import belt.cli.command.Tree;
 import belt.cli.hosts.ChangeGate.Change;
+import belt.cli.term.Interrupts;
+import belt.cli.term.Signal;
+import belt.client.ResourceClient;
 import belt.client.TaskSummary;
+import belt.client.VolumeClient;
+import belt.core.BeltException;
+import belt.core.RandomId;
+import belt.model.NodeId;
+import belt.model.backup.HandoverRequest;
+import belt.model.backup.VolumeHandover;
 import belt.spec.ApiError;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/// How `belt volume move` changes the claims of a task with two volumes, in a real cluster.
+/// How the leader changes the claims of a task with two volumes, and how `belt op` shows that, in a real cluster.
 @ExtendWith(SharedCluster.Resolver.class)
 class VolumeHandoverTest {
     private static final String MOVE = "volume move --no-copy --accept-risk data-loss ";
 
-    /// The first two requests take and confirm the hold.
-    private static final Change COMMIT = new Change("POST /belt/v1/claims", 3);
+    private static final Change SUBMISSION = new Change("POST /belt/v1/handovers", 1);
 
     @Test
     void claimsMoveTogetherOrNotAtAll(SharedCluster shared) throws Throwable {
@@ -30,54 +41,113 @@ class VolumeHandoverTest {
             cluster.belt(MOVE + "log " + first);
             assertOn(cluster, first);
 
-            cluster.belt(MOVE + "data " + second);
+            assertThat(cluster.belt(MOVE + "data " + second).err)
+                    .contains("stopping db for volume data, log", "db was stopped for ");
             assertOn(cluster, second);
             assertThat(cluster.api().tasks().list(Map.of("service", List.of("db"))))
                     .filteredOn(TaskSummary::running)
                     .extracting(TaskSummary::nodeId)
                     .containsExactly(cluster.node(second).id());
+            assertThat(cluster.belt("op ls").out)
+                    .containsPattern(
+                            "volume/\\w{8}\\s+done\\s.*data, log: moved\\s+belt volume move");
+            assertThat(cluster.belt("history").out).containsPattern("volume data.*volume move");
 
-            aLapsedHoldPreventsTheCommit(cluster, second, first);
-            aCommitWithoutAResponseSucceeds(cluster, first);
+            aMoveCanBeCanceled(cluster, second, first);
+            theLeaderNeedsNoCommandToFinish(cluster, first);
+            aRequestWithoutAResponseIsRepeated(cluster, second);
+            anOlderBeltCannotHoldAClaim(cluster, second);
 
             cluster.api().services().remove("db");
             cluster.await("the end of db", () -> cluster.api().services().find("db").isEmpty());
             cluster.api().volumes().claims().forEach(cluster.api().volumes()::removeClaim);
+            ResourceClient resources = cluster.api().resources();
+            resources
+                    .list(VolumeHandover.KIND)
+                    .forEach(each -> resources.remove(VolumeHandover.KIND, each.name()));
         });
     }
 
-    private static void aLapsedHoldPreventsTheCommit(
-            HostedCluster cluster, String from, String to) {
-        cluster.gate().reset();
-        cluster.gate().at(COMMIT, () -> releaseOn(cluster, from));
-        BeltRun run = cluster.operator();
-        assertThat(run.run(HostedCluster.words(MOVE + "data " + to))).isNotZero();
-        assertThat(run.err).contains("its hold has expired");
+    private static void aMoveCanBeCanceled(HostedCluster cluster, String from, String to)
+            throws Exception {
+        String operation = submitMove(cluster, to);
+        cluster.await(
+                "the final copy",
+                () -> cluster.belt("op ls").out.contains("copying the last changes"));
+        BeltRun rival = cluster.operator();
+        assertThat(rival.run(HostedCluster.words(MOVE + "data " + to))).isNotZero();
+        assertThat(rival.err).contains("volume.in-use", "belt op attach " + operation);
+
+        cluster.belt("op cancel -y " + operation);
+        assertThat(cluster.belt(1, "op attach " + operation).err)
+                .contains("was not moved: it was canceled");
         assertOn(cluster, from);
     }
 
-    private static void aCommitWithoutAResponseSucceeds(HostedCluster cluster, String to) {
+    private static void theLeaderNeedsNoCommandToFinish(HostedCluster cluster, String to) {
+        BeltRun run = cluster.operator();
+        var interrupts = new CompletableFuture<Interrupts>();
+        run.tree = new Tree(List.of(new Interruption.Tapped(run.tree, interrupts)));
+        cluster.gate().reset();
+        cluster.gate().at(SUBMISSION, () -> Signal.ctrlC(interrupts.join()));
+        assertThat(run.run(HostedCluster.words(MOVE + "data " + to))).isEqualTo(130);
+        cluster.gate().reset();
+        String operation = run.err.replaceFirst("(?s).*(volume/\\w{8}).*", "$1");
+        assertThat(run.err)
+                .contains(
+                        "belt op cancel " + operation,
+                        "continues in the cluster; to follow it: belt op attach " + operation);
+
+        cluster.belt("op attach " + operation);
+        assertOn(cluster, to);
+        assertThat(cluster.belt(10, "op cancel -y " + operation).err)
+                .contains("cannot be canceled");
+    }
+
+    private static void aRequestWithoutAResponseIsRepeated(HostedCluster cluster, String to) {
         var lost = new AtomicBoolean();
         cluster.gate().reset();
         cluster.gate()
                 .at(
-                        COMMIT,
+                        SUBMISSION,
                         () -> {
-                            releaseOn(cluster, to);
-                            lost.set(true);
-                            throw ApiError.unavailable("the outcome is unknown");
+                            if (!lost.getAndSet(true)) {
+                                throw ApiError.unavailable("the outcome is unknown");
+                            }
                         });
         cluster.belt(MOVE + "data " + to);
         assertThat(lost).isTrue();
         assertOn(cluster, to);
     }
 
-    private static void releaseOn(HostedCluster cluster, String node) {
+    private static void anOlderBeltCannotHoldAClaim(HostedCluster cluster, String node) {
+        VolumeClient volumes = cluster.api().volumes();
+        assertThatThrownBy(() ->
+                        volumes.putClaim(volumes.claims().getFirst(), cluster.node(node), true))
+                .isInstanceOf(BeltException.InvalidInput.class);
+        assertOn(cluster, node);
+    }
+
+    /// The move waits for a final copy that nobody makes.
+    private static String submitMove(HostedCluster cluster, String to) {
+        List<VolumeHandover.Part> parts =
+                cluster.api().volumes().claims().stream()
+                        .map(claim ->
+                                new VolumeHandover.Part(
+                                        claim.volume(),
+                                        claim.identity(),
+                                        null,
+                                        new NodeId(claim.nodeId()),
+                                        "",
+                                        ""))
+                        .toList();
+        String id = RandomId.next();
         cluster.api()
                 .volumes()
-                .claims()
-                .forEach(claim ->
-                        cluster.api().volumes().putClaim(claim, cluster.node(node), false));
+                .submit(
+                        new HandoverRequest(
+                                id, new NodeId(cluster.node(to).id()), parts, Map.of(), true));
+        return VolumeHandover.operation(id);
     }
 
     private static void assertOn(HostedCluster cluster, String node) {

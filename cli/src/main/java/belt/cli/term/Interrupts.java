@@ -60,6 +60,16 @@ public final class Interrupts implements StopRequest {
         return () -> Signals.restore("INT", before);
     }
 
+    /// From now on the cluster finishes the work by itself, so an interrupted command must not be run again.
+    ///
+    /// @param operation its ID in `belt op`
+    public void handedOver(String operation) {
+        synchronized (lock) {
+            meaning = "the operation continues in the cluster; to follow it";
+            goOn = "belt op attach " + operation;
+        }
+    }
+
     /// After an interruption there is nothing to continue with.
     public void nothingBegun() {
         synchronized (lock) {

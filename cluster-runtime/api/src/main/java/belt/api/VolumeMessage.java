@@ -1,5 +1,6 @@
 package belt.api;
 
+import belt.model.DiskOrder;
 import belt.model.NodeVolumes;
 import belt.model.TaskId;
 import belt.model.VolumeClaim;
@@ -14,23 +15,40 @@ import org.jspecify.annotations.Nullable;
 /// Volume reports, claims and backups.
 public sealed interface VolumeMessage extends Message {
     /// ↑ The volumes on the node's disk.
-    record VolumeReport(long number, NodeVolumes volumes) implements VolumeMessage {}
+    ///
+    /// @param results of the orders in the previous reply
+    record VolumeReport(long number, NodeVolumes volumes, List<DiskOrder.Result> results)
+            implements VolumeMessage {
+        public VolumeReport {
+            results = List.copyOf(results);
+        }
+
+        public VolumeReport(long number, NodeVolumes volumes) {
+            this(number, volumes, List.of());
+        }
+    }
 
     /// ↓ Answers a {@link VolumeReport}.
     ///
     /// @param stored false if the report is to be repeated later, because a claim changed meanwhile
     /// @param claims those that name this node or one of its volumes
     /// @param conflicts by volume: why no task may start until the operator has chosen a copy
+    /// @param orders those for this node that have no stored result
     record VolumeClaims(
-            long number, boolean stored, List<VolumeClaim> claims, Map<String, String> conflicts)
+            long number,
+            boolean stored,
+            List<VolumeClaim> claims,
+            Map<String, String> conflicts,
+            List<DiskOrder> orders)
             implements VolumeMessage {
         public VolumeClaims {
             claims = List.copyOf(claims);
             conflicts = Map.copyOf(conflicts);
+            orders = List.copyOf(orders);
         }
     }
 
-    /// ↓ A claim that concerns this node has changed: send a {@link VolumeReport}.
+    /// ↓ A claim that concerns this node has changed, or it has orders: send a {@link VolumeReport}.
     record ClaimsChanged() implements VolumeMessage {}
 
     /// ↓ Asks what is on the node's disk now. A node that cannot tell does not answer.

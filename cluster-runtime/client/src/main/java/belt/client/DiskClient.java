@@ -47,11 +47,6 @@ public final class DiskClient {
         post(volume, "seal", body(identity));
     }
 
-    /// Stages a retained copy under a new identity.
-    public void restage(String volume, String id, VolumeIdentity identity) {
-        post(volume, "restage", body(identity).put(id, "ID"));
-    }
-
     /// Deletes a staged copy that no claim will name.
     public void discard(String volume, VolumeIdentity identity) {
         post(volume, "discard", body(identity));
@@ -60,16 +55,6 @@ public final class DiskClient {
     /// Makes a sealed copy the volume's content, for clusters whose claims cannot carry identities yet.
     public void activate(String volume, VolumeIdentity identity) {
         post(volume, "activate", body(identity));
-    }
-
-    /// Replaces a claimed path of the node with its sealed copy.
-    public void replacePath(String claim, VolumeIdentity identity) {
-        post(claim, "replace-path", body(identity));
-    }
-
-    /// Turns the volume into a retained copy, provided that it has this identity.
-    public void retire(String volume, @Nullable VolumeIdentity identity) {
-        post(volume, "retire", body(identity));
     }
 
     public void removeCopy(String volume, String id) {

@@ -4,10 +4,15 @@ import static belt.client.ApiRequests.filters;
 import static belt.client.ApiRequests.word;
 
 import belt.core.BeltException;
+import belt.core.codec.RecordCodec;
 import belt.core.json.JsonObject;
 import belt.model.ClaimChange;
 import belt.model.NodeVolumes;
+import belt.model.backup.HandoverRequest;
+import belt.model.backup.VolumeHandover;
+import java.util.Base64;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -48,6 +53,26 @@ public final class VolumeClient {
                 JsonObject.empty()
                         .put(changes.stream().map(VolumeDocuments::of).toList(), "Claims");
         return api.object(api.post("/belt/v1/claims", body)).number("Version");
+    }
+
+    /// Has the leader begin a restore or move. The request may be repeated.
+    ///
+    /// @throws BeltException.Conflict if another handover has one of the volumes
+    public void submit(HandoverRequest request) {
+        byte[] payload = RecordCodec.of(HandoverRequest.class).encode(request);
+        api.post(
+                "/belt/v1/handovers",
+                JsonObject.empty().put(Base64.getEncoder().encodeToString(payload), "Payload"));
+    }
+
+    /// @throws BeltException.Conflict if it is too late to cancel
+    public void signal(String handover, VolumeHandover.Signal signal) {
+        api.post(
+                "/belt/v1/handovers/"
+                        + word(handover)
+                        + "/"
+                        + signal.name().toLowerCase(Locale.ROOT),
+                JsonObject.empty());
     }
 
     /// What each node last reported, by node id. Nothing is known about a node that is missing here.

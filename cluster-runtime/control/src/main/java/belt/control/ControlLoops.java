@@ -3,7 +3,6 @@ package belt.control;
 import belt.control.allocator.IngressNetwork;
 import belt.control.ca.RootRotationReconciler;
 import belt.control.constraint.ConstraintEnforcer;
-import belt.control.constraint.VolumeMoves;
 import belt.control.loop.ControlLoop;
 import belt.control.loop.LoopDriver;
 import belt.control.loop.LoopThread;
@@ -11,6 +10,7 @@ import belt.control.loop.Outbox;
 import belt.control.ops.TaskCapacity;
 import belt.control.orchestrator.Orchestrator;
 import belt.control.reaper.Reaper;
+import belt.control.recovery.VolumeHandovers;
 import belt.control.recovery.VolumeRecoveries;
 import belt.control.scale.Autoscaler;
 import belt.control.scale.UsageSurveys;
@@ -93,7 +93,7 @@ public final class ControlLoops implements AutoCloseable {
                         outbox -> new Reaper(outbox, clock, TaskCapacity.ofThisHeap())),
                 driver(store, proposer, clock, outbox -> new ConstraintEnforcer(outbox, clock)),
                 driver(store, proposer, clock, outbox -> new JobSchedules(outbox, clock)),
-                driver(store, proposer, clock, outbox -> new VolumeMoves(outbox, clock)),
+                driver(store, proposer, clock, outbox -> new VolumeHandovers(outbox, clock)),
                 driver(store, proposer, clock, outbox -> new VolumeRecoveries(outbox, clock)),
                 driver(store, proposer, clock, IngressNetwork::new),
                 driver(

@@ -405,6 +405,17 @@ public final class Specs {
         return withFeatures(node, List.of(), NodeDescription.REGISTRY_IMAGES);
     }
 
+    /// The node with a beltd that can take part in every volume handover.
+    public static Node upToDate(Node node) {
+        return withFeatures(
+                node,
+                List.of(),
+                Stream.concat(
+                                ContainerFeatures.CURRENT.supported().stream(),
+                                Stream.of(NodeDescription.HANDOVERS))
+                        .toArray(String[]::new));
+    }
+
     /// The node with a beltd that supports every container setting.
     public static Node withContainerFeatures(Node node) {
         return withFeatures(

@@ -70,6 +70,16 @@ public final class VolumeCatalog {
         return names;
     }
 
+    /// The running, paused and restarting containers that mount a volume, even for reading only.
+    public List<VolumeWriter> users(String volume) throws InterruptedException {
+        return list("/containers/json").stream()
+                .filter(container ->
+                        container.objects("Mounts").stream()
+                                .anyMatch(mount -> mount.text("Name").equals(volume)))
+                .map(container -> writer(volume, container))
+                .toList();
+    }
+
     /// The writable mounts of running, paused and restarting containers.
     public List<VolumeWriter> writers() throws InterruptedException {
         return writers(list("/containers/json"));

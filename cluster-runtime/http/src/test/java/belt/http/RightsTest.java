@@ -186,6 +186,8 @@ class RightsTest {
     void whoeverChangesTheClusterItselfIsAnAdministrator() {
         assertThat(api.routes())
                 .filteredOn(route -> !route.method().matches("GET|HEAD"))
+                // Handovers change claims, and are checked by their content.
+                .filteredOn(route -> !route.pattern().startsWith("/belt/v1/handovers"))
                 // Networks, tasks, images, binds, claims, logins and failure reports belong to
                 // deployments. Resources are checked by kind, and relayed requests by the node that
                 // receives them. A preview changes nothing.

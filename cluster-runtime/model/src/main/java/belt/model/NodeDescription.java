@@ -56,6 +56,9 @@ public record NodeDescription(
     /// The node gets images before an update needs them, and shares images from registries with other nodes.
     public static final String REGISTRY_IMAGES = "registry-images";
 
+    /// The node carries out {@link DiskOrder}s, and runs volume handovers as the leader.
+    public static final String HANDOVERS = "handovers";
+
     /// The node has no usable restic, and its package manager cannot supply one.
     public static final String LACKS_RESTIC = "lacks-restic";
 
@@ -372,6 +375,10 @@ public record NodeDescription(
 
     public boolean knowsRegistryImages() {
         return features.contains(REGISTRY_IMAGES);
+    }
+
+    public boolean knowsHandovers() {
+        return features.contains(HANDOVERS);
     }
 
     /// Whether its beltd supports encrypted networks.

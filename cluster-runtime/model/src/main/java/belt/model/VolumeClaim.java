@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param volume its name at the engine
 /// @param hostname the node's, for when it has left the cluster
-/// @param moving while the last of the data is copied to another node: no task may use it
+/// @param moving while a handover holds it: no task may use the volume
 /// @param identity the only copy on which tasks may start; null until the node has reported the volume, and while the node or a manager
 ///     runs a version without identities
 /// @param adopting whether the node has yet to write the identity to whatever it has under the volume's name

@@ -186,7 +186,7 @@ class UpgradeIT {
         inTheTask("echo one >/data/rows");
         released.belt("volume", "backup", "shop_data").succeeds();
         inTheTask("echo mistake >>/data/rows");
-        assertThat(restoredRows()).as("restored before the upgrade").isEqualTo("one");
+        assertThat(restoredRows(released)).as("restored before the upgrade").isEqualTo("one");
         inTheTask("echo two >>/data/rows");
     }
 
@@ -194,18 +194,17 @@ class UpgradeIT {
     private void theVolumeIsIntactAndRestorable() throws Exception {
         operator.belt("service", "update", "--force", "shop_db").succeeds();
         assertThat(inTheTask("busybox cat /data/rows")).isEqualTo("one\ntwo");
-        assertThat(restoredRows()).isEqualTo("one");
+        assertThat(restoredRows(operator)).isEqualTo("one");
 
         inTheTask("echo three >>/data/rows");
         // A repository on the node's own disk still gets the snapshot.
         assertThat(operator.belt("volume", "backup", "shop_data").err()).contains("own disk");
         inTheTask("echo four >>/data/rows");
-        assertThat(restoredRows()).isEqualTo("one\nthree");
+        assertThat(restoredRows(operator)).isEqualTo("one\nthree");
     }
 
-    private String restoredRows() throws Exception {
-        operator.belt("volume", "restore", "-y", "--accept-risk", "data-loss", "shop_data")
-                .succeeds();
+    private String restoredRows(Operator who) throws Exception {
+        who.belt("volume", "restore", "-y", "--accept-risk", "data-loss", "shop_data").succeeds();
         return inTheTask("busybox cat /data/rows");
     }
 

@@ -10,6 +10,7 @@ import belt.daemon.TlsFacts;
 import belt.daemon.config.OwnAddresses;
 import belt.daemon.join.JoinHostKey;
 import belt.daemon.membership.NodeRuntime;
+import belt.model.DiskOrder;
 import belt.model.EngineDescription;
 import belt.model.NodeDescription;
 import belt.model.NodeId;
@@ -107,6 +108,11 @@ record SimulatedRuntime(
 
     @Override
     public void markSuperseded(String volume, VolumeIdentity identity) {}
+
+    @Override
+    public boolean carryOut(DiskOrder order) {
+        return true;
+    }
 
     @Override
     public boolean activate(String volume, VolumeIdentity identity) {

@@ -13,22 +13,24 @@ import belt.operations.data.volume.BackupRepository;
 import belt.operations.data.volume.ClaimedVolume;
 import belt.operations.data.volume.DiskContents;
 import belt.operations.data.volume.GroupMove;
+import belt.operations.data.volume.Handover;
+import belt.operations.data.volume.HandoverChecks;
+import belt.operations.data.volume.HandoverOperations;
 import belt.operations.data.volume.MoveNode;
 import belt.operations.data.volume.NodeRecovery;
 import belt.operations.data.volume.PowerCheck;
 import belt.operations.data.volume.RetainedCopies;
 import belt.operations.data.volume.ServiceRestart;
 import belt.operations.data.volume.VolumeDeletion;
-import belt.operations.data.volume.VolumeHandover;
 import belt.operations.data.volume.VolumeMover;
 import belt.operations.data.volume.VolumeRestore;
-import belt.operations.data.volume.VolumeUsers;
 import belt.operations.machines.MachinesWiring;
 import belt.operations.workspace.WorkspaceWiring;
 import belt.operations.workspace.invocation.Invocation;
 import belt.provider.Machine;
 import belt.provision.ssh.SshSession;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /// Builds the classes of the `data` subject for a command.
@@ -36,9 +38,16 @@ public final class DataWiring {
     private final Invocation context;
     private final WorkspaceWiring workspace;
     private final AccessWiring access;
+    private final Consumer<String> detached;
 
     public DataWiring(Invocation context) {
+        this(context, _ -> {});
+    }
+
+    /// @param detached is given the ID of an operation once the leader can finish it without this command
+    public DataWiring(Invocation context, Consumer<String> detached) {
         this.context = context;
+        this.detached = detached;
         this.workspace = new WorkspaceWiring(context);
         this.access = new AccessWiring(context);
     }
@@ -59,14 +68,19 @@ public final class DataWiring {
                         groupMove(handover, group, source, target, display));
     }
 
-    public VolumeHandover handover(List<ClaimedVolume> group, NodeSummary target) {
-        return new VolumeHandover(
+    public HandoverOperations handoverOperations() {
+        return new HandoverOperations(
+                access.apis(), access.polling(), context.environment().clock());
+    }
+
+    private Handover handover(List<ClaimedVolume> group, NodeSummary target) {
+        return new Handover(
                 access.apis(),
-                access.polling(),
-                users(),
+                handoverOperations(),
+                new HandoverChecks(access.apis(), access.polling(), context.out()),
                 serviceRestart(),
                 context.out(),
-                context.interrupts(),
+                detached,
                 group,
                 target);
     }
@@ -143,7 +157,7 @@ public final class DataWiring {
     }
 
     private GroupMove groupMove(
-            VolumeHandover handover,
+            Handover handover,
             List<ClaimedVolume> group,
             MoveNode source,
             MoveNode target,
@@ -161,11 +175,7 @@ public final class DataWiring {
     }
 
     private MoveNode moveNode(NodeSummary node, Machine machine, SshSession session) {
-        return new MoveNode(access.apis(), users(), context.out(), node, machine, session);
-    }
-
-    private VolumeUsers users() {
-        return new VolumeUsers(access.apis(), access.polling());
+        return new MoveNode(access.apis(), context.out(), node, machine, session);
     }
 
     private ServiceRestart serviceRestart() {

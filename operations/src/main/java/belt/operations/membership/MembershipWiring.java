@@ -458,6 +458,7 @@ public final class MembershipWiring {
 
     public List<LeaderOperations> leaderOperations() {
         var kinds = new ArrayList<LeaderOperations>();
+        kinds.add(new DataWiring(context).handoverOperations());
         return kinds;
     }
 

@@ -103,9 +103,7 @@ final class MoveCommand implements Command {
                 .asking("Move volume " + volume.name() + " to " + node.hostname() + "?")
                 .run(() -> {
                     try (var _ = call.interrupts().during(call.again())) {
-                        new DataWiring(context(call))
-                                .mover(() -> call.progress("volume move"))
-                                .run(moves);
+                        wiring(call).mover(() -> call.progress("volume move")).run(moves);
                     }
                     printMoved(call, group);
                 });
@@ -188,7 +186,7 @@ final class MoveCommand implements Command {
                 .guarded(() -> call.risks().accept(risk, Risk.DATA_LOSS))
                 .run(() -> {
                     try (var _ = call.interrupts().during(call.again())) {
-                        new DataWiring(context(call)).mover().claim(volumes, node);
+                        wiring(call).mover().claim(volumes, node);
                     }
                     printMoved(call, volumes);
                 });
@@ -198,10 +196,7 @@ final class MoveCommand implements Command {
             throws InterruptedException {
         VolumeRevert revert =
                 VolumeRevert.plan(
-                        group,
-                        node,
-                        call.get(retained),
-                        new DataWiring(context(call)).retainedCopies().list());
+                        group, node, call.get(retained), wiring(call).retainedCopies().list());
         return Execution.of(
                         call,
                         revert.copies(),
@@ -228,14 +223,16 @@ final class MoveCommand implements Command {
                                         Risk.DATA_LOSS))
                 .run(() -> {
                     try (var _ = call.interrupts().during(call.again())) {
-                        new DataWiring(context(call)).retainedCopies().revert(revert);
+                        wiring(call).retainedCopies().revert(revert);
                     }
                     printMoved(call, revert.volumes());
                 });
     }
 
-    private static ClusterContext context(Call call) {
-        return ClusterContext.of(call.invocation(), call.cluster());
+    private static DataWiring wiring(Call call) {
+        return new DataWiring(
+                ClusterContext.of(call.invocation(), call.cluster()),
+                call.interrupts()::handedOver);
     }
 
     private static String names(List<ClaimedVolume> volumes) {

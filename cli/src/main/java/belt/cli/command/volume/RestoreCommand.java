@@ -77,7 +77,9 @@ final class RestoreCommand implements Command {
                         ? NodeNames.require(call, manager, call.argument(1))
                         : presentNode(manager, job.volume());
         var restore =
-                new DataWiring(ClusterContext.of(call.invocation(), call.cluster()))
+                new DataWiring(
+                                ClusterContext.of(call.invocation(), call.cluster()),
+                                call.interrupts()::handedOver)
                         .restore(job, node);
         List<PlannedChange> plan =
                 Stream.concat(Stream.of(job.volume()), restore.affected().stream())

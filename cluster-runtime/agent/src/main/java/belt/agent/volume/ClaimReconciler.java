@@ -3,12 +3,14 @@ package belt.agent.volume;
 import belt.agent.problem.AgentProblem;
 import belt.api.VolumeMessage;
 import belt.core.BeltException;
+import belt.model.DiskOrder;
 import belt.model.LocalVolume;
 import belt.model.NodeId;
 import belt.model.NodeVolumes;
 import belt.model.TaskVolume;
 import belt.model.VolumeClaim;
 import belt.model.VolumeIdentity;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -18,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Brings the volumes on this node in line with their claims. Not thread-safe.
+/// Brings the volumes on this node in line with their claims, and carries out the orders of handovers. Not thread-safe.
 public final class ClaimReconciler {
     private static final Logger LOG = LoggerFactory.getLogger(ClaimReconciler.class);
 
@@ -26,7 +28,8 @@ public final class ClaimReconciler {
     @FunctionalInterface
     public interface Leader {
         /// @throws BeltException.Unreachable if no leader replies
-        VolumeMessage.VolumeClaims report(NodeVolumes volumes) throws InterruptedException;
+        VolumeMessage.VolumeClaims report(NodeVolumes volumes, List<DiskOrder.Result> results)
+                throws InterruptedException;
     }
 
     /// The node's volumes and their claims at one moment.
@@ -106,9 +109,10 @@ public final class ClaimReconciler {
 
     /// Reports and applies the reply until nothing changes. A failure of one volume does not affect the others.
     public Outcome reconcile() throws InterruptedException {
+        List<DiskOrder.Result> results = List.of();
         for (int round = 1; ; round++) {
             NodeVolumes held = disk.list();
-            VolumeMessage.VolumeClaims reply = leader.report(held);
+            VolumeMessage.VolumeClaims reply = leader.report(held, results);
             var failures = new HashMap<String, String>();
             boolean changed = false;
             for (VolumeClaim claim : reply.claims()) {
@@ -123,11 +127,46 @@ public final class ClaimReconciler {
                             "volume " + claim.volume() + " is not ready: " + e.getMessage());
                 }
             }
-            if (!changed || round == MAX_ROUNDS) {
+            results = carryOut(reply, held);
+            if ((!changed && results.isEmpty()) || round == MAX_ROUNDS) {
                 disk.expire(reply.claims(), reply.conflicts().keySet());
                 return new Outcome(node, held, reply, failures);
             }
         }
+    }
+
+    /// An order that has to wait gets no result.
+    private List<DiskOrder.Result> carryOut(VolumeMessage.VolumeClaims reply, NodeVolumes held)
+            throws InterruptedException {
+        var results = new ArrayList<DiskOrder.Result>();
+        for (DiskOrder order : reply.orders()) {
+            try {
+                if (order.kind() == DiskOrder.Kind.RETIRE
+                        && held.find(order.volume()).isPresent()
+                        && !isSettledElsewhere(order.volume(), reply)) {
+                    results.add(new DiskOrder.Result(order.id(), "its claim has changed again"));
+                } else if (disk.carryOut(order)) {
+                    results.add(new DiskOrder.Result(order.id(), ""));
+                }
+            } catch (BeltException.Unreachable e) {
+                throw e;
+            } catch (BeltException e) {
+                LOG.warn(
+                        "the handover of volume {} failed on this node: {}",
+                        order.volume(),
+                        e.getMessage());
+                results.add(new DiskOrder.Result(order.id(), String.valueOf(e.getMessage())));
+            }
+        }
+        return results;
+    }
+
+    private boolean isSettledElsewhere(String volume, VolumeMessage.VolumeClaims reply) {
+        return reply.claims().stream()
+                .anyMatch(claim ->
+                        claim.volume().equals(volume)
+                                && !claim.node().equals(node)
+                                && !claim.moving());
     }
 
     /// Makes an outdated copy a data set of its own when a task is about to write to it without a claim.

@@ -7,6 +7,7 @@ import belt.api.Message;
 import belt.api.VolumeMessage;
 import belt.core.BeltException;
 import belt.core.Deadline;
+import belt.model.DiskOrder;
 import belt.model.LocalVolume;
 import belt.model.NodeId;
 import belt.model.NodeVolumes;
@@ -38,6 +39,7 @@ public final class ClaimSync implements VolumeCheck, AutoCloseable {
     private static final Duration REPLY_TIMEOUT = Duration.ofSeconds(10);
     private static final Duration POLL = Duration.ofSeconds(30);
     private static final Duration WRITE_POLL = Duration.ofSeconds(1);
+    private static final Duration ORDER_POLL = Duration.ofSeconds(1);
 
     private record Request(long number, CompletableFuture<VolumeMessage.VolumeClaims> reply) {}
 
@@ -49,6 +51,7 @@ public final class ClaimSync implements VolumeCheck, AutoCloseable {
     private final AtomicLong requests = new AtomicLong();
     private final AtomicLong runs = new AtomicLong();
     private final AtomicBoolean watching = new AtomicBoolean();
+    private final AtomicBoolean retrying = new AtomicBoolean();
 
     /// The leader repeats its questions. With a slow engine, a listing for each would delay the first answer.
     private final Set<Long> answering = ConcurrentHashMap.newKeySet();
@@ -96,9 +99,23 @@ public final class ClaimSync implements VolumeCheck, AutoCloseable {
         Request request = open;
         if (request != null && request.number() == reply.number()) {
             request.reply().complete(reply);
+        } else if (disk == null && !reply.orders().isEmpty()) {
+            List<DiskOrder.Result> results =
+                    reply.orders().stream().map(ClaimSync::withoutDisk).toList();
+            var _ = send.test(new VolumeMessage.VolumeReport(0, NodeVolumes.NONE, results));
         } else if (disk == null && !reply.stored()) {
             timer.after(POLL, this::changed);
         }
+    }
+
+    private static DiskOrder.Result withoutDisk(DiskOrder order) {
+        return new DiskOrder.Result(
+                order.id(),
+                switch (order.kind()) {
+                    case CHECK_UNUSED, RETIRE, DISCARD -> "";
+                    case RESTAGE, REPLACE_PATH ->
+                            "this node has no engine, so it cannot store volumes";
+                });
     }
 
     /// Does not block.
@@ -177,6 +194,9 @@ public final class ClaimSync implements VolumeCheck, AutoCloseable {
                 outcome = null;
                 latest = reconciler.reconcile();
                 outcome = latest;
+                if (!latest.reply().orders().isEmpty()) {
+                    retryOrders();
+                }
                 if (latest.held().volumes().stream().anyMatch(LocalVolume::isReplaceable)
                         && !watching.getAndSet(true)) {
                     watchWrites(volumes);
@@ -189,10 +209,24 @@ public final class ClaimSync implements VolumeCheck, AutoCloseable {
         }
     }
 
-    private VolumeMessage.VolumeClaims report(NodeVolumes volumes) throws InterruptedException {
+    /// Tasks may be stopped until the orders are done, so they cannot wait for the regular poll.
+    private void retryOrders() {
+        if (!retrying.getAndSet(true)) {
+            timer.after(
+                    ORDER_POLL,
+                    () -> {
+                        retrying.set(false);
+                        changed();
+                    });
+        }
+    }
+
+    private VolumeMessage.VolumeClaims report(NodeVolumes volumes, List<DiskOrder.Result> results)
+            throws InterruptedException {
         var request = new Request(requests.incrementAndGet(), new CompletableFuture<>());
         open = request;
-        if (!connected || !send.test(new VolumeMessage.VolumeReport(request.number(), volumes))) {
+        if (!connected
+                || !send.test(new VolumeMessage.VolumeReport(request.number(), volumes, results))) {
             throw noLeader();
         }
         try {

@@ -6,6 +6,7 @@ import belt.engine.ComposeCatalog;
 import belt.engine.DockerEngine;
 import belt.engine.EngineVolume;
 import belt.engine.VolumeCatalog;
+import belt.model.DiskOrder;
 import belt.model.InactiveCopy;
 import belt.model.Mount;
 import belt.model.NodeVolumes;
@@ -14,6 +15,7 @@ import belt.model.ServiceSpec;
 import belt.model.ServiceVolumes;
 import belt.model.VolumeClaim;
 import belt.model.VolumeIdentity;
+import belt.model.VolumeWriter;
 import belt.model.VolumeWriters;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -21,6 +23,7 @@ import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.Collection;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -152,6 +155,50 @@ public final class EngineVolumes implements LocalVolumes {
     @Override
     public boolean activate(String volume, VolumeIdentity identity) throws InterruptedException {
         return staging.activate(volume, identity);
+    }
+
+    @Override
+    public boolean carryOut(DiskOrder order) throws InterruptedException {
+        String volume = order.volume();
+        return switch (order.kind()) {
+            case CHECK_UNUSED -> isUnused(volume, order.services());
+            case RESTAGE -> {
+                staging.restage(volume, order.retained(), identityOf(order));
+                yield true;
+            }
+            case REPLACE_PATH -> {
+                staging.replacePath(volume, identityOf(order));
+                yield true;
+            }
+            case RETIRE -> {
+                staging.retire(volume, order.identity());
+                yield true;
+            }
+            case DISCARD -> {
+                staging.discardInBackground(volume, identityOf(order));
+                yield true;
+            }
+        };
+    }
+
+    private static VolumeIdentity identityOf(DiskOrder order) {
+        return Objects.requireNonNull(order.identity());
+    }
+
+    /// @param stopping the services whose containers are no obstacle, and only have to end
+    private boolean isUnused(String volume, List<String> stopping) throws InterruptedException {
+        List<VolumeWriter> users = catalog.users(volume);
+        for (VolumeWriter user : users) {
+            if (!user.task() || !stopping.contains(user.service())) {
+                throw VolumeStorage.conflict(
+                        "container "
+                                + user.container()
+                                + " uses volume "
+                                + volume
+                                + " without a claim");
+            }
+        }
+        return users.isEmpty();
     }
 
     @Override

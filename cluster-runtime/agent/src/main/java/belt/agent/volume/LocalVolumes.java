@@ -1,5 +1,6 @@
 package belt.agent.volume;
 
+import belt.model.DiskOrder;
 import belt.model.NodeVolumes;
 import belt.model.ServiceSpec;
 import belt.model.VolumeClaim;
@@ -37,6 +38,10 @@ public interface LocalVolumes {
     /// @return whether the volume now has the identity; false if no complete staged copy has it
     /// @throws belt.core.BeltException.Conflict while a running container mounts the volume
     boolean activate(String volume, VolumeIdentity identity) throws InterruptedException;
+
+    /// @return false if the order has to wait for a container to stop
+    /// @throws belt.core.BeltException if it fails
+    boolean carryOut(DiskOrder order) throws InterruptedException;
 
     /// Lets staged and retained copies age, and deletes the expired ones in the background. Call it periodically.
     ///

@@ -84,15 +84,33 @@ public record NodePath(Path path) {
         return Path.of(copy(identity) + ".sealed");
     }
 
+    /// Holds the inode number of a copy whose activation has begun.
+    private Path marker(VolumeIdentity identity) {
+        return Path.of(copy(identity) + ".inode");
+    }
+
+    /// Also removes what an activation has left in the staging directory.
     void discard(VolumeIdentity identity) throws InterruptedException {
-        if (Files.exists(copy(identity)) || Files.exists(sealed(identity))) {
+        if (Files.exists(copy(identity))
+                || Files.exists(sealed(identity))
+                || Files.exists(marker(identity))) {
             clear();
         }
     }
 
     /// Puts a sealed copy in place. The previous content stays next to it, and is never in the staging directory, which gets deleted.
+    /// It can be repeated, also after a crash, until the copy is discarded.
     void activate(VolumeIdentity identity) throws IOException, InterruptedException {
         Path replaced = Path.of(path + ".replaced-" + identity.copy());
+        if (Files.exists(sealed(identity), LinkOption.NOFOLLOW_LINKS)) {
+            AtomicFile.of(marker(identity)).write(inode(sealed(identity)));
+        } else if (Files.exists(replaced, LinkOption.NOFOLLOW_LINKS)
+                && inode(replaced).equals(Files.readString(marker(identity)))) {
+            CopyStore.rename(replaced, sealed(identity)); // interrupted before the exchange
+        } else if (inode(path).equals(Files.readString(marker(identity)))) {
+            AtomicFile.syncFolder(path.resolveSibling("."));
+            return;
+        }
         if (Files.notExists(path, LinkOption.NOFOLLOW_LINKS)) {
             CopyStore.rename(sealed(identity), path);
         } else {
@@ -104,7 +122,10 @@ public record NodePath(Path path) {
             }
             AtomicFile.syncFolder(path.resolveSibling("."));
         }
-        clear();
+    }
+
+    private static String inode(Path file) throws IOException {
+        return String.valueOf(Files.getAttribute(file, "unix:ino", LinkOption.NOFOLLOW_LINKS));
     }
 
     private void clear() throws InterruptedException {

@@ -113,6 +113,11 @@ public final class VolumeStaging {
         storage.change(
                 "stage copy " + id + " of volume " + volume,
                 () -> {
+                    if (findStaged(volume, identity)
+                            .filter(each -> each.id().equals(id))
+                            .isPresent()) {
+                        return;
+                    }
                     requireReplaceable(volume);
                     requireNewIdentity(volume, identity);
                     Copy copy =
@@ -132,6 +137,27 @@ public final class VolumeStaging {
 
     /// Deletes a staged copy that no claim will name. A retained copy stays retained.
     public void discard(String volume, VolumeIdentity identity) throws InterruptedException {
+        moveToTrash(volume, identity);
+        storage.emptyTrash();
+    }
+
+    /// The same without waiting until the files are deleted.
+    void discardInBackground(String volume, VolumeIdentity identity) throws InterruptedException {
+        moveToTrash(volume, identity);
+        Thread.ofVirtual()
+                .name("volume-trash")
+                .start(() -> {
+                    try {
+                        storage.emptyTrash();
+                    } catch (BeltException e) {
+                        LOG.warn("{}", e.getMessage());
+                    } catch (InterruptedException _) {
+                        Thread.currentThread().interrupt();
+                    }
+                });
+    }
+
+    private void moveToTrash(String volume, VolumeIdentity identity) throws InterruptedException {
         storage.change(
                 "discard the copy of volume " + volume,
                 () -> {
@@ -147,11 +173,10 @@ public final class VolumeStaging {
                         storage.delete(copy.get());
                     }
                 });
-        storage.emptyTrash();
     }
 
     /// Replaces a claimed path of the node with its sealed copy. Such a path has no identity, so its claim cannot name the copy.
-    public void replacePath(String claim, VolumeIdentity identity) throws InterruptedException {
+    void replacePath(String claim, VolumeIdentity identity) throws InterruptedException {
         if (!ProjectMount.isNodePath(claim)) {
             throw VolumeStorage.conflict(claim + " is not a path of the node");
         }

@@ -28,11 +28,32 @@ class NodePathTest {
             assertThatThrownBy(() -> media.activate(each)).isInstanceOf(IOException.class);
             media.seal(each);
             media.activate(each);
+            media.activate(each);
             media.discard(each);
             assertThat(media.path().resolve("file")).hasContent(each.copy());
         }
         assertThat(Path.of(media.path() + ".replaced-" + copies.getLast().copy(), "file"))
                 .hasContent(copies.getFirst().copy());
         assertThat(directory.resolve("srv").toFile().list()).hasSize(2);
+    }
+
+    @Test
+    void anActivationThatStoppedBeforeTheExchangeIsRepeated(@TempDir Path directory)
+            throws Exception {
+        var media = new NodePath(Files.createDirectory(directory.resolve("media")));
+        Files.writeString(media.path().resolve("file"), "old");
+        VolumeIdentity copy = VolumeIdentity.create();
+        Files.writeString(Path.of(media.stage(copy).directory(), "file"), "new");
+        media.seal(copy);
+        media.activate(copy);
+        Path replaced = Path.of(media.path() + ".replaced-" + copy.copy());
+        Path aside = Files.move(replaced, directory.resolve("aside"));
+        Files.move(media.path(), replaced);
+        Files.move(aside, media.path());
+
+        media.activate(copy);
+
+        assertThat(media.path().resolve("file")).hasContent("new");
+        assertThat(replaced.resolve("file")).hasContent("old");
     }
 }

@@ -10,6 +10,7 @@ import belt.api.TaskMessage;
 import belt.api.VolumeMessage;
 import belt.control.loop.LoopDriver;
 import belt.control.volume.VolumeLocations;
+import belt.control.volume.VolumeOrders;
 import belt.control.volume.VolumeReports;
 import belt.core.Deadline;
 import belt.core.Loop;
@@ -343,6 +344,8 @@ public final class Dispatcher implements AutoCloseable {
                         sessions.broadcast(access);
                     } else if (after != null && after.kind().equals(ClusterRestore.KIND.name())) {
                         sessions.closeLinks();
+                    } else if (after != null) {
+                        requestReports(VolumeOrders.awaitedBy(after));
                     }
                 }
                 case Change.OfFile _, Change.OfNetwork _, Change.OfAttached _ -> {}

@@ -9,7 +9,7 @@ import belt.model.Role;
 import belt.model.TypedResource;
 import belt.model.VolumeClaim;
 import belt.model.backup.PowerCoverage;
-import belt.model.backup.VolumeRecovery;
+import belt.model.backup.VolumeHandover;
 import belt.model.backup.VolumeSnapshot;
 import belt.model.group.GroupLabels;
 import belt.model.health.ProblemKind;
@@ -29,9 +29,9 @@ record RecoveryRules(View view, Instant now, Consumer<Condition> found) {
     private static final String NO_TARGET = "no other node can run its services";
 
     void check() {
-        view.resources(VolumeRecovery.KIND).stream()
-                .map(VolumeRecovery.KIND::decode)
-                .filter(each -> each.automatic() && each.state() == VolumeRecovery.State.COMMITTED)
+        view.resources(VolumeHandover.KIND).stream()
+                .map(VolumeHandover.KIND::decode)
+                .filter(each -> each.automatic() && each.state() == VolumeHandover.State.COMMITTED)
                 .forEach(this::reportLoss);
         view.services().stream()
                 .map(service -> service.spec().settings())
@@ -44,12 +44,12 @@ record RecoveryRules(View view, Instant now, Consumer<Condition> found) {
                 .forEach(this::reportObstacle);
     }
 
-    private void reportLoss(VolumeRecovery recovery) {
+    private void reportLoss(VolumeHandover recovery) {
         String target =
                 view.node(recovery.target())
                         .map(node -> node.description().hostname())
                         .orElse("another node");
-        for (VolumeRecovery.Part part : recovery.parts()) {
+        for (VolumeHandover.Part part : recovery.parts()) {
             VolumeSnapshot snapshot = part.snapshot();
             if (snapshot != null) {
                 // The subject is unique, so that a second loss sends a second alert.
@@ -140,15 +140,15 @@ record RecoveryRules(View view, Instant now, Consumer<Condition> found) {
     }
 
     private Optional<String> findCause(AutomaticRecovery recovery) {
-        Optional<VolumeRecovery> attempt = recovery.findAttempt().map(TypedResource::value);
-        if (attempt.filter(each -> each.state() == VolumeRecovery.State.FETCHING).isPresent()) {
+        Optional<VolumeHandover> attempt = recovery.findAttempt().map(TypedResource::value);
+        if (attempt.filter(each -> each.state() == VolumeHandover.State.FETCHING).isPresent()) {
             return Optional.empty();
         }
         if (recovery.isPlannedOutage()) {
             return Optional.of("the node was shut down or is under maintenance");
         }
         return recovery.findDataObstacle()
-                .or(() -> attempt.map(VolumeRecovery::error))
+                .or(() -> attempt.map(VolumeHandover::error))
                 .or(() -> Optional.of(NO_TARGET).filter(_ -> recovery.targets().isEmpty()))
                 .or(() ->
                         recovery.isConfirmedOff()

@@ -10,6 +10,7 @@ import belt.model.TaskState;
 import belt.model.VolumeClaim;
 import belt.model.backup.BackupStatus;
 import belt.store.Action;
+import belt.store.ChangeAuthor;
 import belt.store.Proposer;
 import belt.store.Store;
 import belt.store.TxResult;
@@ -65,6 +66,11 @@ public final class ClaimOps {
         return displaced.isEmpty()
                 ? Stream.of(put)
                 : Stream.of(put, new Action.DesireTasks(displaced, TaskState.SHUTDOWN));
+    }
+
+    /// The entry in the cluster's history for changes that a control loop makes on an operator's behalf.
+    public static Optional<Action> historyOf(View view, List<Action> changes, ChangeAuthor author) {
+        return Edits.of(view, changes).map(edit -> Commit.record(author, edit));
     }
 
     private static VolumeClaim changed(View view, ClaimChange change) {

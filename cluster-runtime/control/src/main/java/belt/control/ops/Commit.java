@@ -86,7 +86,7 @@ final class Commit {
         return ChangeAuthor.current().map(author -> record(author, edit));
     }
 
-    private static Action record(ChangeAuthor author, Edit edit) {
+    static Action record(ChangeAuthor author, Edit edit) {
         return new Action.RecordChange(
                 new PastChange(
                         0,

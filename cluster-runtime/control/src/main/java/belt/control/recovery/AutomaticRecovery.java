@@ -13,7 +13,7 @@ import belt.model.TypedResource;
 import belt.model.VolumeClaim;
 import belt.model.backup.PowerOff;
 import belt.model.backup.RecoveryGroup;
-import belt.model.backup.VolumeRecovery;
+import belt.model.backup.VolumeHandover;
 import belt.model.backup.VolumeSnapshot;
 import belt.model.setting.RecoveryPolicy;
 import belt.store.Action;
@@ -102,16 +102,18 @@ public record AutomaticRecovery(NodeData data, RecoveryGroup group, Instant now)
     }
 
     /// The latest attempt during this outage.
-    public Optional<TypedResource<VolumeRecovery>> findAttempt() {
+    public Optional<TypedResource<VolumeHandover>> findAttempt() {
         return data.view()
-                .resource(VolumeRecovery.KIND, name())
-                .map(VolumeRecovery.KIND::typed)
+                .resource(VolumeHandover.KIND, name())
+                .map(VolumeHandover.KIND::typed)
                 .filter(each ->
-                        data.findConfirmation().equals(Optional.of(each.value().confirmation())));
+                        each.value().isRecovery()
+                                && data.findConfirmation()
+                                        .equals(Optional.ofNullable(each.value().confirmation())));
     }
 
     private String name() {
-        return VolumeRecovery.nameOf(data.node().id(), group.parts());
+        return VolumeHandover.nameOf(data.node().id(), group.parts());
     }
 
     /// The action that begins an attempt, if one is due.
@@ -130,7 +132,7 @@ public record AutomaticRecovery(NodeData data, RecoveryGroup group, Instant now)
         }
         // The cause of a failure may be the target, such as a full disk.
         var recovery =
-                VolumeRecovery.begin(
+                VolumeHandover.recovery(
                         data.node().id(),
                         data.hostname(),
                         confirmation,
@@ -139,9 +141,9 @@ public record AutomaticRecovery(NodeData data, RecoveryGroup group, Instant now)
                         failures + 1);
         return Optional.of(
                 new Action.PutResource(
-                        VolumeRecovery.KIND.encode(name(), recovery),
+                        VolumeHandover.KIND.encode(name(), recovery),
                         data.view()
-                                .resource(VolumeRecovery.KIND, name())
+                                .resource(VolumeHandover.KIND, name())
                                 .map(stored -> stored.meta().version())
                                 .orElse(0L)));
     }
@@ -149,7 +151,7 @@ public record AutomaticRecovery(NodeData data, RecoveryGroup group, Instant now)
     private boolean isDue() {
         return findAttempt()
                 .map(last ->
-                        last.value().state() == VolumeRecovery.State.FAILED
+                        last.value().state() == VolumeHandover.State.FAILED
                                 && hasPassed(
                                         FIRST_RETRY.multipliedBy(
                                                 1L
@@ -193,14 +195,13 @@ public record AutomaticRecovery(NodeData data, RecoveryGroup group, Instant now)
         Map<NodeId, Long> claims =
                 Stream.concat(
                                 view.claims().stream().map(VolumeClaim::node),
-                                view.resources(VolumeRecovery.KIND).stream()
-                                        .map(VolumeRecovery.KIND::decode)
-                                        .filter(other ->
-                                                other.state() == VolumeRecovery.State.FETCHING)
-                                        .map(VolumeRecovery::target))
+                                view.resources(VolumeHandover.KIND).stream()
+                                        .map(VolumeHandover.KIND::decode)
+                                        .filter(VolumeHandover::isUndecided)
+                                        .map(VolumeHandover::target))
                         .collect(Collectors.groupingBy(node -> node, Collectors.counting()));
         return view.nodes().stream()
-                .filter(node -> !unfit.contains(node.id()) && RecoveryRun.supports(node))
+                .filter(node -> !unfit.contains(node.id()) && SnapshotJobs.canRunOn(node))
                 .sorted(
                         Comparator.comparing((Node node) -> withCopy.contains(node.id()))
                                 .thenComparing(node -> claims.getOrDefault(node.id(), 0L))

@@ -2,16 +2,12 @@ package belt.control.recovery;
 
 import belt.control.loop.ControlLoop;
 import belt.control.loop.Outbox;
-import belt.control.ops.RepositoryRequests;
 import belt.model.Node;
 import belt.model.NodeId;
 import belt.model.NodeState;
-import belt.model.Service;
 import belt.model.StoredResource;
 import belt.model.backup.ForcedStop;
 import belt.model.backup.PowerOff;
-import belt.model.backup.RepositoryRequest;
-import belt.model.backup.VolumeRecovery;
 import belt.store.Action;
 import belt.store.Change;
 import belt.store.Store;
@@ -27,13 +23,10 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// Restores the volumes of dead nodes. Each step is derived from the store alone, so a new leader continues where the last one stopped.
+/// Has the machines of dead nodes forced off, and begins the automatic recoveries of their volumes. {@link VolumeHandovers} carries them out.
 public final class VolumeRecoveries implements ControlLoop {
-    private static final Duration BUSY_INTERVAL = Duration.ofMillis(500);
+    private static final Duration RETRY = Duration.ofMillis(500);
     private static final Duration INTERVAL = Duration.ofSeconds(5);
-
-    /// How long a recovery that has ended is kept, and with it the alert about the lost writes.
-    private static final Duration RETENTION = Duration.ofDays(1);
 
     private final Outbox outbox;
     private final InstantSource clock;
@@ -64,8 +57,7 @@ public final class VolumeRecoveries implements ControlLoop {
         for (Change change : changes) {
             if (change instanceof Change.OfResource(_, var after)
                     && after != null
-                    && (after.kind().equals(PowerOff.KIND.name())
-                            || after.kind().equals(VolumeRecovery.KIND.name()))) {
+                    && after.kind().equals(PowerOff.KIND.name())) {
                 due = clock.instant();
             } else if (change instanceof Change.OfNode(var before, var after)
                     && (isDown(before) || isDown(after))) {
@@ -96,49 +88,15 @@ public final class VolumeRecoveries implements ControlLoop {
                                         .plus(
                                                 result instanceof TxResult.Committed
                                                         ? Duration.ZERO
-                                                        : BUSY_INTERVAL);
+                                                        : RETRY);
                     });
         }
     }
 
     /// The next transaction, or an empty list. Also schedules the next check.
     private List<Action> next(View view, Instant now) {
-        List<RecoveryRun> runs =
-                view.resources(VolumeRecovery.KIND).stream()
-                        .map(stored ->
-                                new RecoveryRun(view, stored, VolumeRecovery.KIND.decode(stored)))
-                        .toList();
-        List<RecoveryRun> fetching =
-                runs.stream()
-                        .filter(run -> run.recovery().state() == VolumeRecovery.State.FETCHING)
-                        .toList();
         List<Fencing> dead = Fencing.list(view, now);
-        due =
-                runs.isEmpty() && dead.isEmpty() && view.resources(PowerOff.KIND).isEmpty()
-                        ? null
-                        : now.plus(fetching.isEmpty() ? INTERVAL : BUSY_INTERVAL);
-
-        for (Service service : view.services()) {
-            String name = service.spec().name();
-            if (name.startsWith(RecoveryRun.JOB_PREFIX)
-                    && RepositoryRequest.isJob(service.spec())
-                    && fetching.stream().noneMatch(run -> name.startsWith(run.jobPrefix()))) {
-                var actions = new ArrayList<>(RepositoryRequests.removedWith(view, service.id()));
-                actions.add(new Action.RemoveService(service.id()));
-                return actions;
-            }
-        }
-        for (RecoveryRun run : runs) {
-            List<Action> actions =
-                    fetching.contains(run)
-                            ? run.next()
-                            : run.stored().meta().updatedAt().plus(RETENTION).isBefore(now)
-                                    ? remove(run.stored())
-                                    : List.of();
-            if (!actions.isEmpty()) {
-                return actions;
-            }
-        }
+        due = dead.isEmpty() && view.resources(PowerOff.KIND).isEmpty() ? null : now.plus(INTERVAL);
         return view.resources(PowerOff.KIND).stream()
                 .map(stored -> follow(view, stored, now))
                 .filter(actions -> !actions.isEmpty())

@@ -1,4 +1,4 @@
-/// Restores the volumes of dead nodes from their backups.
+/// Hands volumes over to other copies and nodes: restores, moves, and the recovery of dead nodes.
 @NullMarked
 package belt.control.recovery;
 

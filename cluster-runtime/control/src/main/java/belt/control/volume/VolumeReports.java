@@ -42,7 +42,7 @@ public final class VolumeReports {
     /// Does not block. The result completes exceptionally if this manager is no longer the leader.
     public CompletableFuture<VolumeMessage.VolumeClaims> receive(
             NodeId node, VolumeMessage.VolumeReport report) {
-        List<Action> actions = store.read(view -> changes(view, node, report.volumes()));
+        List<Action> actions = store.read(view -> changes(view, node, report));
         CompletableFuture<Boolean> stored =
                 actions.isEmpty()
                         ? CompletableFuture.completedFuture(true)
@@ -51,15 +51,16 @@ public final class VolumeReports {
         return stored.thenApply(done -> store.read(view -> reply(view, node, report, done)));
     }
 
-    private static List<Action> changes(View view, NodeId node, NodeVolumes held) {
-        var actions = new ArrayList<Action>();
+    private static List<Action> changes(View view, NodeId node, VolumeMessage.VolumeReport report) {
+        NodeVolumes held = report.volumes();
+        var actions = new ArrayList<>(VolumeOrders.storing(view, node, report.results()));
         if (!view.find(NodeVolumes.KIND, node.value()).equals(Optional.of(held))) {
             actions.add(
                     new Action.PutResource(
                             NodeVolumes.KIND.encode(node.value(), held), Action.ANY_VERSION));
         }
         for (LocalVolume volume : held.volumes()) {
-            // A claim that is being moved belongs to the mover, which relies on its version.
+            // A held claim belongs to its handover.
             view.claim(volume.name())
                     .filter(claim -> !claim.moving())
                     .flatMap(claim ->
@@ -133,10 +134,11 @@ public final class VolumeReports {
                         "the claimed copy of volume " + claim.volume() + " is not available");
             }
         }
-        return new VolumeMessage.VolumeClaims(report.number(), stored, claims, conflicts);
+        return new VolumeMessage.VolumeClaims(
+                report.number(), stored, claims, conflicts, VolumeOrders.open(view, node));
     }
 
-    /// The nodes that have to report again after a change of a claim. The renewal of a hold concerns none.
+    /// The nodes that have to report again after a change of a claim. A hold concerns none.
     public Set<NodeId> affectedBy(Change.OfClaim change) {
         var nodes = new HashSet<NodeId>();
         if (change.after() == null || !change.after().moving()) {

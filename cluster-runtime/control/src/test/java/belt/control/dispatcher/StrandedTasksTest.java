@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import belt.api.NetworkMessage;
 import belt.control.Specs;
+import belt.control.ops.HandoverOps;
 import belt.core.ClaimLabel;
 import belt.model.Availability;
 import belt.model.ClusterRestore;
 import belt.model.Dialect;
+import belt.model.Node;
 import belt.model.NodeCondition;
 import belt.model.NodeId;
 import belt.model.ServiceId;
@@ -15,10 +17,13 @@ import belt.model.ServiceMode;
 import belt.model.ServiceSpec;
 import belt.model.TaskState;
 import belt.model.VolumeClaim;
+import belt.model.backup.HandoverRequest;
+import belt.model.backup.VolumeHandover;
 import belt.overlay.table.NetworkTable;
 import belt.store.Action;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -168,10 +173,10 @@ class StrandedTasksTest extends FedNodes {
         cluster.up(node(2));
         assertThat(serving()).isEqualTo(second);
         cluster.down(node(2));
-        cluster.propose(
-                new Action.PutClaim(
-                        VolumeClaim.of("data1", cluster.node(node(1))).withMoving(true),
-                        Action.ANY_VERSION));
+        Node target = cluster.join(Specs.upToDate(Specs.node("target")));
+        var part = new VolumeHandover.Part("data1", null, null, node(1), "", "");
+        new HandoverOps(cluster.store, cluster.log)
+                .submit(new HandoverRequest("move", target.id(), List.of(part), Map.of(), true));
         assertThat(serving()).isEqualTo(second);
     }
 

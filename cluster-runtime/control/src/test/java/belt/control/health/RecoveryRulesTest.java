@@ -21,7 +21,7 @@ import belt.model.backup.ForcedStop;
 import belt.model.backup.PowerCoverage;
 import belt.model.backup.PowerOff;
 import belt.model.backup.SizeDrop;
-import belt.model.backup.VolumeRecovery;
+import belt.model.backup.VolumeHandover;
 import belt.model.backup.VolumeSnapshot;
 import belt.model.health.ClusterProblem;
 import belt.model.health.ProblemKind;
@@ -96,7 +96,7 @@ class RecoveryRulesTest {
     }
 
     private List<StoredResource> recoveries() {
-        return cluster.store.read(view -> List.copyOf(view.resources(VolumeRecovery.KIND)));
+        return cluster.store.read(view -> List.copyOf(view.resources(VolumeHandover.KIND)));
     }
 
     private void assertBlocked(String reason) {

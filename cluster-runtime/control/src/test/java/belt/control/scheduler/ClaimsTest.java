@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import belt.control.Specs;
 import belt.control.SteppedCluster;
 import belt.control.ops.ClaimOps;
+import belt.control.ops.HandoverOps;
 import belt.control.ops.ServiceOps;
 import belt.core.BeltException;
 import belt.core.ClaimLabel;
@@ -19,6 +20,8 @@ import belt.model.ServiceSpec;
 import belt.model.Task;
 import belt.model.TaskState;
 import belt.model.VolumeClaim;
+import belt.model.backup.HandoverRequest;
+import belt.model.backup.VolumeHandover;
 import belt.store.Action;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -135,41 +138,35 @@ class ClaimsTest {
     @Test
     void aMoveStopsTheTaskAndStartsItOnTheOtherNode() {
         ServiceId db = create("db", 1, "data");
-        cluster.propose(new Action.PutClaim(claim("data").withMoving(true), Action.ANY_VERSION));
+        Node target = other(claim("data"));
+        for (NodeId id : nodes) {
+            Node node = cluster.node(id);
+            cluster.propose(
+                    new Action.DescribeNode(
+                            id, Specs.upToDate(node).description(), node.status().address()));
+        }
+        var handovers = new HandoverOps(cluster.store, cluster.log);
+        var part = new VolumeHandover.Part("data", null, null, claim("data").node(), "", "");
+        handovers.submit(new HandoverRequest("move", target.id(), List.of(part), Map.of(), true));
         assertThat(places(db)).isEmpty();
         assertThat(reason(db)).contains("volume data is being moved");
-        Node target = other(claim("data"));
-        new ClaimOps(cluster.store, cluster.log)
-                .put(
-                        List.of(
-                                new ClaimChange(
-                                        "data",
-                                        claim("data").meta().version(),
-                                        target.id(),
-                                        false,
-                                        null,
-                                        false)));
+
+        handovers.signal("move", VolumeHandover.Signal.COPIED);
+        cluster.down(claim("data").node()); // so that its confirmation is not needed
         assertThat(places(db)).containsExactly(target.id());
     }
 
     @Test
-    void aMoveThatNobodyFinishesLapsesAndCannotBeFinishedLater() {
+    void aHoldWithoutAHandoverEndsAndCannotBeCommitted() {
         ServiceId db = create("db", 1, "data");
         cluster.propose(new Action.PutClaim(claim("data").withMoving(true), Action.ANY_VERSION));
         VolumeClaim held = claim("data");
-        cluster.pass(Duration.ofMinutes(1));
         assertThat(places(db)).containsExactly(held.node());
-        assertThatThrownBy(() ->
-                        new ClaimOps(cluster.store, cluster.log)
-                                .put(
-                                        List.of(
-                                                new ClaimChange(
-                                                        "data",
-                                                        held.meta().version(),
-                                                        other(held).id(),
-                                                        false,
-                                                        null,
-                                                        false))))
+        assertThat(claim("data").moving()).isFalse();
+        var commit =
+                new ClaimChange(
+                        "data", held.meta().version(), other(held).id(), false, null, false);
+        assertThatThrownBy(() -> new ClaimOps(cluster.store, cluster.log).put(List.of(commit)))
                 .isInstanceOf(BeltException.Conflict.class);
     }
 

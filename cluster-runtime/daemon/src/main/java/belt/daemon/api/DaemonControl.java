@@ -5,6 +5,7 @@ import belt.control.ops.ClaimOps;
 import belt.control.ops.ClusterOps;
 import belt.control.ops.DataKeyOps;
 import belt.control.ops.FileOps;
+import belt.control.ops.HandoverOps;
 import belt.control.ops.MirrorOps;
 import belt.control.ops.MoveOps;
 import belt.control.ops.NetworkOps;
@@ -52,6 +53,8 @@ import belt.model.StoredResource;
 import belt.model.Task;
 import belt.model.TaskId;
 import belt.model.Usage;
+import belt.model.backup.HandoverRequest;
+import belt.model.backup.VolumeHandover;
 import belt.model.health.ClusterProblem;
 import belt.model.health.ServiceVerdict;
 import belt.model.preview.Finding;
@@ -79,6 +82,7 @@ public final class DaemonControl implements ClusterControl {
     private final DataKeyOps dataKeys;
     private final TicketOps tickets;
     private final ClaimOps claims;
+    private final HandoverOps handovers;
     private final OperatorOps operators;
     private final FileOps files;
     private final ResourceOps resources;
@@ -97,6 +101,7 @@ public final class DaemonControl implements ClusterControl {
         this.dataKeys = new DataKeyOps(role.store(), role.raft());
         this.tickets = new TicketOps(role.raft());
         this.claims = new ClaimOps(role.store(), role.raft());
+        this.handovers = new HandoverOps(role.store(), role.raft());
         this.operators = new OperatorOps(role.store(), role.raft(), role.clock());
         this.files = new FileOps(role.store(), role.raft());
         this.resources = new ResourceOps(role.store(), role.raft());
@@ -300,6 +305,16 @@ public final class DaemonControl implements ClusterControl {
     @Override
     public void removeClaim(String volume, long version) {
         claims.remove(volume, version);
+    }
+
+    @Override
+    public void submitHandover(HandoverRequest request) {
+        handovers.submit(request);
+    }
+
+    @Override
+    public void signalHandover(String id, VolumeHandover.Signal signal) {
+        handovers.signal(id, signal);
     }
 
     @Override

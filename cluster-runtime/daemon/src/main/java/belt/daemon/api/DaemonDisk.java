@@ -11,7 +11,6 @@ import belt.model.VolumeIdentity;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /// Gives the API access to the node's volumes.
 ///
@@ -39,12 +38,6 @@ public record DaemonDisk(Optional<EngineVolumes> volumes) implements NodeDisk {
     }
 
     @Override
-    public void restage(String volume, String id, VolumeIdentity identity)
-            throws InterruptedException {
-        require().staging().restage(volume, id, identity);
-    }
-
-    @Override
     public void discard(String volume, VolumeIdentity identity) throws InterruptedException {
         require().staging().discard(volume, identity);
     }
@@ -55,19 +48,8 @@ public record DaemonDisk(Optional<EngineVolumes> volumes) implements NodeDisk {
     }
 
     @Override
-    public void retire(String volume, @Nullable VolumeIdentity identity)
-            throws InterruptedException {
-        require().staging().retire(volume, identity);
-    }
-
-    @Override
     public void remove(String volume, String id) throws InterruptedException {
         require().staging().remove(volume, id);
-    }
-
-    @Override
-    public void replacePath(String claim, VolumeIdentity identity) throws InterruptedException {
-        require().staging().replacePath(claim, identity);
     }
 
     private EngineVolumes require() {

@@ -5,12 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import belt.control.Specs;
 import belt.control.SteppedCluster;
 import belt.control.ops.ClaimOps;
+import belt.control.ops.HandoverOps;
 import belt.control.ops.ServiceOps;
 import belt.control.volume.VolumeLocations;
 import belt.core.BeltException;
 import belt.core.ClaimLabel;
 import belt.model.Availability;
 import belt.model.ClaimChange;
+import belt.model.ClusterRestore;
 import belt.model.Service;
 import belt.model.ServiceMode;
 import belt.model.ServiceSpec;
@@ -18,6 +20,8 @@ import belt.model.Task;
 import belt.model.UpdateOrder;
 import belt.model.VolumeClaim;
 import belt.model.VolumeIdentity;
+import belt.model.backup.HandoverRequest;
+import belt.model.backup.VolumeHandover;
 import belt.store.Action;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -41,6 +45,7 @@ final class DataSimulation {
     private final ServiceOps services =
             new ServiceOps(cluster.store, cluster.log, (_, _, _) -> List.of(), cluster.clock);
     private final ClaimOps claims = new ClaimOps(cluster.store, cluster.log);
+    private final HandoverOps handovers = new HandoverOps(cluster.store, cluster.log);
     private final List<SimulatedAgent> agents = new ArrayList<>();
     private final List<String> trace = new ArrayList<>();
 
@@ -52,7 +57,6 @@ final class DataSimulation {
 
     private List<VolumeClaim> clusterBackup = List.of();
     private long writes;
-    private int moves;
 
     DataSimulation(long seed) {
         random = new Random(seed);
@@ -62,10 +66,12 @@ final class DataSimulation {
         return trace;
     }
 
-    /// @return the number of completed moves
+    /// @return the number of moves that were completed in the last hour
     int run() throws InterruptedException {
         for (int i = 1; i <= 3; i++) {
-            agents.add(new SimulatedAgent(cluster, cluster.join(Specs.node("node" + i)).id()));
+            agents.add(
+                    new SimulatedAgent(
+                            cluster, cluster.join(Specs.upToDate(Specs.node("node" + i))).id()));
         }
         cluster.lead();
         SERVICES.forEach(name -> deploy(name, 1));
@@ -83,7 +89,15 @@ final class DataSimulation {
                     .isEqualTo(service.specVersion());
         }
         cluster.stopLeading();
-        return moves;
+        return (int)
+                cluster
+                        .store
+                        .read(view -> List.copyOf(view.resources(VolumeHandover.KIND)))
+                        .stream()
+                        .filter(each ->
+                                VolumeHandover.KIND.decode(each).state()
+                                        == VolumeHandover.State.COMMITTED)
+                        .count();
     }
 
     private enum Operation {
@@ -215,39 +229,43 @@ final class DataSimulation {
                                         || damaged.contains(claim.volume()))) {
             return;
         }
-        long version =
-                claims.put(
-                        group.stream()
-                                .map(claim ->
-                                        new ClaimChange(
-                                                claim.volume(),
-                                                claim.meta().version(),
-                                                claim.node(),
-                                                true,
-                                                null,
-                                                false))
-                                .toList());
-        pass(3, random::nextBoolean);
-        if (group.stream().anyMatch(claim -> owner(claim).uses(claim.volume()))) {
-            return;
-        }
-        List<ClaimChange> changes =
+        String id = "move" + trace.size();
+        var copies = new HashMap<String, VolumeIdentity>();
+        group.forEach(claim ->
+                copies.put(claim.volume(), Objects.requireNonNull(claim.identity()).nextCopy()));
+        List<VolumeHandover.Part> parts =
                 group.stream()
                         .map(claim ->
-                                stage(
-                                        claim,
-                                        version,
-                                        target,
-                                        Objects.requireNonNull(claim.identity()).nextCopy(),
-                                        owner(claim).disk.read(claim.volume())))
+                                new VolumeHandover.Part(
+                                        claim.volume(),
+                                        claim.identity(),
+                                        null,
+                                        claim.node(),
+                                        "",
+                                        ""))
                         .toList();
-        pass(random.nextInt(4), random::nextBoolean);
         try {
-            claims.put(changes);
-            moves++;
+            handovers.submit(new HandoverRequest(id, target.id, parts, copies, true));
         } catch (BeltException.Conflict _) {
-            trace.add("the hold has lapsed");
+            return;
         }
+        for (int i = 0; i < 5; i++) {
+            pass(1, random::nextBoolean);
+            handovers.signal(id, VolumeHandover.Signal.RENEW);
+        }
+        if (cluster.store.read(view -> view.find(VolumeHandover.KIND, id)).orElseThrow().state()
+                        != VolumeHandover.State.COPYING
+                || group.stream().anyMatch(claim -> owner(claim).uses(claim.volume()))) {
+            return;
+        }
+        for (VolumeClaim claim : group) {
+            target.disk.stage(
+                    Objects.requireNonNull(copies.get(claim.volume())),
+                    owner(claim).disk.read(claim.volume()));
+        }
+        pass(random.nextInt(4), random::nextBoolean);
+        handovers.signal(id, VolumeHandover.Signal.COPIED);
+        pass(random.nextInt(12), random::nextBoolean);
     }
 
     private static ClaimChange stage(
@@ -309,6 +327,11 @@ final class DataSimulation {
             cluster.up(agent.id);
             agent.sync();
         }
+        cluster.propose(
+                new Action.PutResource(
+                        ClusterRestore.KIND.encode(
+                                ClusterRestore.NAME, ClusterRestore.of(List.of(), false)),
+                        Action.ANY_VERSION));
         for (VolumeClaim claim : clusterBackup) {
             cluster.propose(new Action.PutClaim(claim, Action.ANY_VERSION));
             damaged.add(claim.volume());

@@ -12,7 +12,7 @@ import belt.model.ServiceId;
 import belt.model.VolumeClaim;
 import belt.model.backup.PowerOff;
 import belt.model.backup.RecoveryGroup;
-import belt.model.backup.VolumeRecovery;
+import belt.model.backup.VolumeHandover;
 import belt.model.setting.RecoveryPolicy;
 import belt.store.Action;
 import java.time.Duration;
@@ -53,11 +53,15 @@ final class RecoverySimulation {
 
     /// @return the number of recovered volumes
     int run() throws InterruptedException {
-        for (int i = 1; i <= 3; i++) {
+        for (int i = 1; i <= 3; i++) { // the third node takes no orders, as before its upgrade
             agents.add(
                     new SimulatedAgent(
                             cluster,
-                            cluster.join(Specs.withContainerFeatures(Specs.node("node" + i)))
+                            cluster.join(
+                                            (i == 3
+                                                    ? Specs.withContainerFeatures(
+                                                            Specs.node("node3"))
+                                                    : Specs.upToDate(Specs.node("node" + i))))
                                     .id()));
         }
         cluster.lead();
@@ -169,9 +173,9 @@ final class RecoverySimulation {
         for (RecoveryGroup group : cluster.store.read(view -> new NodeData(view, node).groups())) {
             cluster.propose(
                     new Action.PutResource(
-                            VolumeRecovery.KIND.encode(
-                                    VolumeRecovery.nameOf(from.id, group.parts()),
-                                    VolumeRecovery.begin(
+                            VolumeHandover.KIND.encode(
+                                    VolumeHandover.nameOf(from.id, group.parts()),
+                                    VolumeHandover.recovery(
                                             from.id, "", powerOff(from), to.id, group.parts(), 0)),
                             Action.ANY_VERSION));
         }

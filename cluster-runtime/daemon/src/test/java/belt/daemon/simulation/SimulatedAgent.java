@@ -1,5 +1,6 @@
 package belt.daemon.simulation;
 
+import belt.agent.problem.AgentProblem;
 import belt.agent.volume.ClaimReconciler;
 import belt.api.VolumeMessage;
 import belt.control.SteppedCluster;
@@ -15,9 +16,11 @@ import belt.model.backup.RepositoryRequest;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /// Runs the tasks of one node step by step, with the real reconciliation and verification of claims. Like the real agent, it holds a task
 /// back while another one of its service runs.
@@ -26,6 +29,12 @@ final class SimulatedAgent {
 
     final NodeId id;
     final SimulatedDisk disk;
+
+    /// Commits the pending transactions after a report.
+    Runnable commit;
+
+    /// Decides whether a download succeeds; null to leave that to chance.
+    @Nullable BooleanSupplier downloads;
 
     private final SteppedCluster cluster;
     private final ClaimReconciler reconciler;
@@ -36,14 +45,20 @@ final class SimulatedAgent {
         this.id = id;
         this.disk = new SimulatedDisk(this::uses);
         var reports = new VolumeReports(cluster.store, cluster.log);
+        this.commit = cluster.log::commitAll;
         this.reconciler =
                 new ClaimReconciler(
                         id,
                         disk,
-                        held -> {
+                        (held, results) -> {
                             var reply =
-                                    reports.receive(id, new VolumeMessage.VolumeReport(0, held));
-                            cluster.log.commitAll();
+                                    reports.receive(
+                                            id, new VolumeMessage.VolumeReport(0, held, results));
+                            commit.run();
+                            if (reply.isCompletedExceptionally()) {
+                                throw new BeltException.Unreachable(
+                                        AgentProblem.LEADER_AWAY, "no reply");
+                            }
                             return reply.join();
                         });
     }
@@ -84,7 +99,7 @@ final class SimulatedAgent {
             if (cluster.store
                     .read(view -> view.resource(RepositoryRequest.KIND, task.serviceId().value()))
                     .isPresent()) {
-                fetch(task, ready.getAsBoolean());
+                fetch(task, Objects.requireNonNullElse(downloads, ready).getAsBoolean());
             } else if (task.desired().after(TaskState.RUNNING)) {
                 running.remove(task.number());
                 cluster.end(task, TaskState.SHUTDOWN);

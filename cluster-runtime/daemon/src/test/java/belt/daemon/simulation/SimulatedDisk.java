@@ -3,20 +3,30 @@ package belt.daemon.simulation;
 import belt.agent.problem.AgentProblem;
 import belt.agent.volume.LocalVolumes;
 import belt.core.BeltException;
+import belt.core.RandomId;
+import belt.model.DiskOrder;
 import belt.model.LocalVolume;
 import belt.model.NodeVolumes;
+import belt.model.ProjectMount;
 import belt.model.VolumeClaim;
 import belt.model.VolumeIdentity;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /// The volumes of one node in memory. A volume's content is the number of its last write; 0 means empty.
 final class SimulatedDisk implements LocalVolumes {
+    record Retained(String volume, long content) {}
+
+    /// A volume that a container outside of any task mounts.
+    String foreignUser = "";
+
+    private final Map<String, Retained> retained = new TreeMap<>();
     private final Map<String, Long> contents = new TreeMap<>();
     private final Map<String, VolumeIdentity> identities = new HashMap<>();
     private final Set<String> superseded = new HashSet<>();
@@ -44,6 +54,21 @@ final class SimulatedDisk implements LocalVolumes {
         staged.put(identity, content);
     }
 
+    boolean hasStagedCopies() {
+        return !staged.isEmpty();
+    }
+
+    /// @return the id of the copy
+    String retain(String volume, long content) {
+        String id = RandomId.next();
+        retained.put(id, new Retained(volume, content));
+        return id;
+    }
+
+    List<Retained> retained() {
+        return List.copyOf(retained.values());
+    }
+
     void delete(String volume) {
         if (!inUse.test(volume)) {
             contents.remove(volume);
@@ -62,6 +87,7 @@ final class SimulatedDisk implements LocalVolumes {
     public NodeVolumes list() {
         return new NodeVolumes(
                 contents.keySet().stream()
+                        .filter(name -> !ProjectMount.isNodePath(name))
                         .map(name ->
                                 new LocalVolume(
                                         name,
@@ -92,9 +118,54 @@ final class SimulatedDisk implements LocalVolumes {
         if (inUse.test(volume)) {
             throw new BeltException.Conflict(AgentProblem.WRONG_VOLUME, "it is in use");
         }
-        staged.remove(identity);
-        write(volume, content);
+        replace(volume, identity);
         identify(volume, identity);
         return true;
+    }
+
+    private void replace(String volume, VolumeIdentity identity) {
+        if (read(volume) != 0) {
+            retain(volume, read(volume));
+        }
+        write(volume, Objects.requireNonNull(staged.remove(identity)));
+    }
+
+    @Override
+    public boolean carryOut(DiskOrder order) {
+        String volume = order.volume();
+        VolumeIdentity identity = order.identity();
+        boolean used = inUse.test(volume);
+        switch (order.kind()) {
+            case CHECK_UNUSED -> {
+                require(!volume.equals(foreignUser) && (!used || !order.services().isEmpty()));
+                return !used;
+            }
+            case RESTAGE ->
+                    stage(
+                            Objects.requireNonNull(identity),
+                            Objects.requireNonNull(retained.get(order.retained())).content());
+            case REPLACE_PATH -> {
+                require(!used);
+                if (staged.containsKey(identity)) {
+                    replace(volume, Objects.requireNonNull(identity));
+                }
+            }
+            case RETIRE -> {
+                if (contents.containsKey(volume)) {
+                    require(!used && Objects.equals(identity, identities.get(volume)));
+                    retain(volume, read(volume));
+                    delete(volume);
+                }
+            }
+            case DISCARD -> staged.remove(identity);
+        }
+        return true;
+    }
+
+    private static void require(boolean condition) {
+        if (!condition) {
+            throw new BeltException.Conflict(
+                    AgentProblem.WRONG_VOLUME, "it is in use, or another copy");
+        }
     }
 }

@@ -1,6 +1,7 @@
 package belt.daemon.testkit;
 
 import belt.agent.volume.LocalVolumes;
+import belt.model.DiskOrder;
 import belt.model.NodeVolumes;
 import belt.model.VolumeIdentity;
 import belt.model.VolumeWriters;
@@ -28,6 +29,11 @@ record ListedVolumes(Supplier<NodeVolumes> content, Set<VolumeIdentity> supersed
     @Override
     public void markSuperseded(String volume, VolumeIdentity identity) {
         superseded.add(identity);
+    }
+
+    @Override
+    public boolean carryOut(DiskOrder order) {
+        return true;
     }
 
     @Override

@@ -45,6 +45,7 @@ import belt.http.swarm.node.NodeRelayApi;
 import belt.http.swarm.node.OwnInfo;
 import belt.http.swarm.service.ClaimsApi;
 import belt.http.swarm.service.FilesApi;
+import belt.http.swarm.service.HandoversApi;
 import belt.http.swarm.service.PlacementApi;
 import belt.http.swarm.service.RandomName;
 import belt.http.swarm.service.RouteProbeApi;
@@ -129,6 +130,7 @@ public final class SwarmRoutes {
         new UsageApi(gate).addTo(router);
         new ClusterUsageApi(gate).addTo(router);
         new ClaimsApi(gate).addTo(router);
+        new HandoversApi(gate).addTo(router);
         new VolumeBackupsApi(gate).addTo(router);
         new HistoryApi(gate).addTo(router);
         new ProblemsApi(gate).addTo(router);

@@ -29,7 +29,7 @@ public record RecoveryGroup(List<Member> members, List<ServiceSpec> services) {
     /// @param refillable whether the project's files fill the volume again without any loss
     /// @param drop a drop in size that a restore of the snapshot would keep
     public record Member(
-            VolumeRecovery.Part part,
+            VolumeHandover.Part part,
             @Nullable ServiceSpec job,
             boolean refillable,
             @Nullable SizeDrop drop) {
@@ -101,7 +101,7 @@ public record RecoveryGroup(List<Member> members, List<ServiceSpec> services) {
                                 .orElse(null);
                 members.add(
                         new Member(
-                                new VolumeRecovery.Part(volume, identity, snapshot),
+                                new VolumeHandover.Part(volume, identity, snapshot),
                                 job.orElse(null),
                                 isRefillable(volume, services, report),
                                 snapshot == null ? null : backups.orElseThrow().drop()));
@@ -154,7 +154,7 @@ public record RecoveryGroup(List<Member> members, List<ServiceSpec> services) {
                         .allMatch(ProjectMount::canRefill);
     }
 
-    public List<VolumeRecovery.Part> parts() {
+    public List<VolumeHandover.Part> parts() {
         return members.stream().map(Member::part).toList();
     }
 

@@ -11,7 +11,7 @@ import belt.model.backup.PowerCoverage;
 import belt.model.backup.PowerOff;
 import belt.model.backup.RepositoryRequest;
 import belt.model.backup.SnapshotPage;
-import belt.model.backup.VolumeRecovery;
+import belt.model.backup.VolumeHandover;
 import belt.model.dns.DnsSettings;
 import belt.model.dns.DnsStatus;
 import belt.model.dns.DnsWithdrawal;
@@ -58,7 +58,7 @@ public final class ResourceTypes {
                     SnapshotPage.KIND,
                     PowerCoverage.KIND,
                     PowerOff.KIND,
-                    VolumeRecovery.KIND,
+                    VolumeHandover.KIND,
                     StackReleases.KIND);
 
     private ResourceTypes() {}

@@ -1,13 +1,16 @@
 package belt.cluster.data;
 
+import belt.core.codec.RecordCodec;
 import belt.core.json.JsonObject;
 import belt.linux.Command;
+import belt.model.backup.VolumeHandover;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -117,7 +120,7 @@ final class Cluster {
                                                 && node.text("Status", "State").equals(state)));
     }
 
-    /// Waits until all nodes are back and no volume is held.
+    /// Waits until all nodes are back, and the leader has ended its moves and restores.
     void awaitRecovery() throws Exception {
         awaitNode(MANAGER, "ready");
         for (String worker : workers) {
@@ -141,8 +144,12 @@ final class Cluster {
             awaitNode(worker, "ready");
         }
         shell.checks.await(
-                "no volume is moving",
-                () -> list("/belt/v1/claims").stream().noneMatch(claim -> claim.flag("Moving")));
+                "no move or restore is running",
+                () ->
+                        list("/belt/v1/resources/" + VolumeHandover.KIND.name()).stream()
+                                .map(each -> Base64.getDecoder().decode(each.text("Payload")))
+                                .map(RecordCodec.of(VolumeHandover.class)::decode)
+                                .allMatch(VolumeHandover::hasEnded));
     }
 
     /// Waits until the application runs and commits, and checks its data.

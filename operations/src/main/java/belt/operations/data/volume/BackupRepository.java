@@ -84,7 +84,7 @@ public final class BackupRepository {
 
     /// @param wantedId as in {@link RepositoryRequest}
     public SnapshotListing list(String wantedId) throws InterruptedException {
-        return run(RepositoryRequest.Operation.LIST, List.of(), wantedId)
+        return run(RepositoryRequest.Operation.LIST, wantedId)
                 .orElseThrow(() ->
                         failure(
                                 "the list of snapshots is incomplete; the node's disk may be full"));
@@ -92,22 +92,15 @@ public final class BackupRepository {
 
     /// Accepts the repository that is at the job's location now, or creates one.
     public void startNew() throws InterruptedException {
-        run(RepositoryRequest.Operation.NEW_REPOSITORY, List.of(), "");
-    }
-
-    void fetch(List<RepositoryRequest.Fetch> fetches) throws InterruptedException {
-        run(RepositoryRequest.Operation.FETCH, fetches, "");
+        run(RepositoryRequest.Operation.NEW_REPOSITORY, "");
     }
 
     /// @return the listing, if one was requested and is complete
-    private Optional<SnapshotListing> run(
-            RepositoryRequest.Operation operation,
-            List<RepositoryRequest.Fetch> fetches,
-            String wantedId)
+    private Optional<SnapshotListing> run(RepositoryRequest.Operation operation, String wantedId)
             throws InterruptedException {
         OutdatedNodes.requireNone(apis.machineNodes(List.of(node)));
         removeLeftovers();
-        var request = new RepositoryRequest(job.settings(), operation, fetches, wantedId);
+        var request = new RepositoryRequest(job.settings(), operation, List.of(), wantedId);
         String name = "belt-restic-" + RandomId.next().substring(0, 8);
         String id =
                 manager()

@@ -1,6 +1,5 @@
 package belt.operations.data.volume;
 
-import belt.client.ClaimSummary;
 import belt.client.VolumeSummary;
 import belt.core.BeltException;
 import belt.core.ByteSize;
@@ -14,12 +13,10 @@ import belt.operations.workspace.invocation.Reporter;
 import belt.operations.workspace.invocation.Risk;
 import belt.operations.workspace.invocation.Risks;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 
 /// One move of the volumes that have to stay together. The source is only read until the target's copies are verified, on disk and
 /// claimed. An instance runs once.
@@ -39,7 +36,7 @@ public final class GroupMove {
     private static final long RESERVE_BYTES = 64 << 20;
 
     private final Apis apis;
-    private final VolumeHandover handover;
+    private final Handover handover;
     private final Risks risks;
     private final Reporter out;
     private final StopRequest stop;
@@ -50,11 +47,10 @@ public final class GroupMove {
 
     private final List<Part> parts = new ArrayList<>();
     private final List<VolumeTransfer> transfers = new ArrayList<>();
-    private final Map<String, VolumeIdentity> sourceIdentities = new HashMap<>();
 
     public GroupMove(
             Apis apis,
-            VolumeHandover handover,
+            Handover handover,
             Risks risks,
             Reporter out,
             StopRequest stop,
@@ -74,24 +70,17 @@ public final class GroupMove {
         this.display = display;
     }
 
-    /// @param others provides the copies of the handover's other volumes
-    void run(VolumeHandover.Work others) throws InterruptedException {
-        List<ClaimedVolume> replaced;
+    void run() throws InterruptedException {
         for (ClaimedVolume volume : group) {
             inspect(volume);
         }
-        handover.requireImages();
+        handover.check();
         source.installRsync();
         target.installRsync();
         try (RsyncLink link = source.offer(parts.stream().map(Part::directory).toList(), target)) {
             stage(link);
             precopy();
-            replaced =
-                    handover.commit(() -> {
-                        var copies = new HashMap<>(finish());
-                        copies.putAll(others.run());
-                        return copies;
-                    });
+            handover.run(this::finish);
         } catch (BeltException e) {
             discard();
             throw e.code() == VolumeProblem.COPY_FAILED
@@ -100,14 +89,6 @@ public final class GroupMove {
         } catch (InterruptedException e) {
             discard();
             throw e;
-        }
-        for (Part part : parts) {
-            retire(part);
-        }
-        for (ClaimedVolume volume : replaced) {
-            if (parts.stream().noneMatch(part -> part.volume().equals(volume.name()))) {
-                handover.retire(volume);
-            }
         }
     }
 
@@ -130,7 +111,7 @@ public final class GroupMove {
                             name,
                             directory,
                             DirectorySize.measure(source.session(), directory),
-                            handover.nextIdentity(volume),
+                            handover.useOwnCopy(volume),
                             original.get().labels()));
         }
     }
@@ -206,7 +187,7 @@ public final class GroupMove {
         }
     }
 
-    private Map<String, VolumeIdentity> finish() throws InterruptedException {
+    private void finish() throws InterruptedException {
         requireIdleSource();
         try (Progress progress = display.get()) {
             for (VolumeTransfer transfer : transfers) {
@@ -221,13 +202,11 @@ public final class GroupMove {
         }
         requireIdleSource();
         for (Part part : parts) {
-            source.findReported(part.volume())
-                    .map(LocalVolume::identity)
-                    .ifPresent(identity -> sourceIdentities.put(part.volume(), identity));
+
             target.api().disk().seal(part.volume(), part.identity());
         }
         requireSameGroup();
-        return parts.stream().collect(Collectors.toMap(Part::volume, Part::identity));
+        stop.check();
     }
 
     /// A deployment during the move may have given the tasks another volume.
@@ -267,7 +246,7 @@ public final class GroupMove {
     }
 
     private void discard() {
-        if (handover.mayHaveCommitted()) {
+        if (handover.mayCommit()) {
             return;
         }
         for (Part part : parts) {
@@ -279,29 +258,6 @@ public final class GroupMove {
         }
     }
 
-    private void retire(Part part) throws InterruptedException {
-        try {
-            ClaimSummary claim =
-                    ClaimedVolume.require(
-                                    ClaimedVolume.list(apis.manager().client()), part.volume())
-                            .claim();
-            if (claim.moving() || claim.nodeId().equals(source.node().id())) {
-                return; // another command may be moving it back
-            }
-            source.requireUnused(part.volume());
-            source.api().disk().retire(part.volume(), sourceIdentities.get(part.volume()));
-            out.say(RetainedCopy.notice(part.volume(), source.name()));
-        } catch (BeltException e) {
-            out.warn(
-                    "the old volume "
-                            + part.volume()
-                            + " stays on "
-                            + source.name()
-                            + ": "
-                            + e.getMessage());
-        }
-    }
-
     private String names() {
         return String.join(", ", group.stream().map(ClaimedVolume::name).toList());
     }
@@ -309,9 +265,6 @@ public final class GroupMove {
     /// Creates a move between two connected nodes.
     public interface Factory {
         GroupMove create(
-                VolumeHandover handover,
-                List<ClaimedVolume> group,
-                MoveNode source,
-                MoveNode target);
+                Handover handover, List<ClaimedVolume> group, MoveNode source, MoveNode target);
     }
 }

@@ -1,6 +1,7 @@
 package belt.operations.data.volume;
 
 import belt.client.ClusterClient;
+import belt.client.ContainerSummary;
 import belt.client.NodeSummary;
 import belt.client.VolumeSummary;
 import belt.core.BeltException;
@@ -19,12 +20,8 @@ import java.util.stream.Stream;
 
 /// The source or the target of a move.
 public record MoveNode(
-        Apis apis,
-        VolumeUsers users,
-        Reporter out,
-        NodeSummary node,
-        Machine machine,
-        SshSession session) {
+        Apis apis, Reporter out, NodeSummary node, Machine machine, SshSession session) {
+
     String name() {
         return machine.name();
     }
@@ -82,8 +79,21 @@ public record MoveNode(
         return Long.parseLong(blocks[0]) * Long.parseLong(blocks[1]);
     }
 
+    /// @throws BeltException.Conflict if a running container mounts the volume
     void requireUnused(String volume) {
-        users.requireNone(machine, volume);
+        if (api().disk().volumes().filter(report -> report.volumes().isEmpty()).isPresent()) {
+            return; // it may have no engine to ask
+        }
+        for (ContainerSummary container : api().volumes().containersWith(volume)) {
+            if (container.active()) {
+                throw new BeltException.Conflict(
+                                VolumeProblem.IN_USE,
+                                "container %s on %s uses volume %s without a claim"
+                                        .formatted(container.name(), name(), volume))
+                        .withRemedy(
+                                "belt --host " + name() + " docker ps --filter volume=" + volume);
+            }
+        }
     }
 
     void installRsync() throws InterruptedException {

@@ -8,7 +8,7 @@ import belt.model.NodeId;
 import belt.model.NodeVolumes;
 import belt.model.backup.PowerOff;
 import belt.model.backup.RecoveryGroup;
-import belt.model.backup.VolumeRecovery;
+import belt.model.backup.VolumeHandover;
 import belt.operations.access.api.Apis;
 import belt.operations.access.api.Polling;
 import belt.operations.applications.service.Convergence;
@@ -19,6 +19,7 @@ import belt.provider.Machine;
 import belt.provider.ProviderProblem;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 
 /// Has the leader restore the volumes of a dead node, and waits for it. The leader finishes the restore even if the command is interrupted.
@@ -45,7 +46,7 @@ public record NodeRecovery(
         var losses = new ArrayList<>(plan.losses());
         NodeVolumes there = apis.of(target).disk().volumes().orElse(NodeVolumes.NONE);
         for (RecoveryGroup group : plan.groups()) {
-            for (VolumeRecovery.Part part : group.parts()) {
+            for (VolumeHandover.Part part : group.parts()) {
                 if (there.find(part.volume())
                         .filter(copy -> !copy.empty() && !copy.hasOnlyShippedFiles())
                         .isPresent()) {
@@ -156,7 +157,7 @@ public record NodeRecovery(
             if (left.stream().anyMatch(each -> group.volumes().contains(each.name()))) {
                 names.add(
                         request(
-                                VolumeRecovery.begin(
+                                VolumeHandover.recovery(
                                         new NodeId(node.id()),
                                         node.hostname(),
                                         confirmation,
@@ -174,25 +175,25 @@ public record NodeRecovery(
     }
 
     /// Keeps the download of an interrupted command.
-    private String request(VolumeRecovery wanted) throws InterruptedException {
-        String name = VolumeRecovery.nameOf(wanted.node(), wanted.parts());
+    private String request(VolumeHandover wanted) throws InterruptedException {
+        String name = VolumeHandover.nameOf(wanted.node(), wanted.parts());
         apis.changeThroughElections(
                 "the restore is requested",
                 manager ->
                         manager.resources()
                                 .change(
-                                        VolumeRecovery.KIND,
+                                        VolumeHandover.KIND,
                                         name,
                                         stored ->
                                                 stored.filter(each ->
                                                                 each.state()
-                                                                                != VolumeRecovery
+                                                                                != VolumeHandover
                                                                                         .State
                                                                                         .FAILED
-                                                                        && each.confirmation()
-                                                                                .equals(
-                                                                                        wanted
-                                                                                                .confirmation())
+                                                                        && Objects.equals(
+                                                                                each.confirmation(),
+                                                                                wanted
+                                                                                        .confirmation())
                                                                         && each.target()
                                                                                 .equals(
                                                                                         wanted
@@ -206,21 +207,21 @@ public record NodeRecovery(
     }
 
     private boolean isCommitted(String name, RecoveryPlan plan) throws InterruptedException {
-        Optional<VolumeRecovery> recovery =
-                apis.manager().client().resources().find(VolumeRecovery.KIND, name);
-        if (recovery.isEmpty() || recovery.get().state() == VolumeRecovery.State.FAILED) {
+        Optional<VolumeHandover> recovery =
+                apis.manager().client().resources().find(VolumeHandover.KIND, name);
+        if (recovery.isEmpty() || recovery.get().state() == VolumeHandover.State.FAILED) {
             throw new BeltException.OperationFailed(
                             VolumeProblem.COPY_FAILED,
                             "restoring the volumes of "
                                     + plan.node().hostname()
                                     + " failed: "
-                                    + recovery.map(VolumeRecovery::error)
+                                    + recovery.map(VolumeHandover::error)
                                             .orElse("the leader does not know the request"))
                     .withDetail(
                             "no service starts without its data; fix the cause and run the command again")
                     .withRemedy("belt volume ls");
         }
-        return recovery.get().state() == VolumeRecovery.State.COMMITTED;
+        return recovery.get().state() == VolumeHandover.State.COMMITTED;
     }
 
     /// Waits until the services of the restored volumes run.

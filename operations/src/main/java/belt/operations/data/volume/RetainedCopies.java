@@ -8,11 +8,9 @@ import belt.core.BeltException;
 import belt.core.CoreProblem;
 import belt.core.NameRanges;
 import belt.core.Outcome;
-import belt.model.CopyMetadata;
 import belt.model.InactiveCopy;
 import belt.model.NodeState;
 import belt.model.NodeVolumes;
-import belt.model.VolumeIdentity;
 import belt.operations.access.api.Apis;
 import belt.operations.access.api.MachineNodes;
 import belt.operations.access.api.NodeQueries;
@@ -22,14 +20,13 @@ import belt.operations.workspace.invocation.Risks;
 import belt.provider.Machine;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
 /// Finds the retained copies on the nodes, and reactivates them.
-public record RetainedCopies(Apis apis, VolumeHandover.Factory handovers, Reporter out) {
+public record RetainedCopies(Apis apis, Handover.Factory handovers, Reporter out) {
     /// @param copies the newest first
     /// @param unknown by reason, the nodes that may have further copies
     public record Listing(List<RetainedCopy> copies, Map<String, List<String>> unknown) {
@@ -100,24 +97,11 @@ public record RetainedCopies(Apis apis, VolumeHandover.Factory handovers, Report
     }
 
     public void revert(VolumeRevert plan) throws InterruptedException {
-        List<ClaimedVolume> volumes = plan.volumes();
-        NodeSummary node = plan.node();
-
-        ClusterClient target = apis.of(apis.requireMachine(node));
-        var handover = handovers.create(volumes, node);
-        handover.run(() -> {
-            var staged = new HashMap<String, VolumeIdentity>();
-            for (RetainedCopy copy : plan.copies()) {
-                CopyMetadata metadata = copy.metadata();
-                VolumeIdentity identity =
-                        handover.nextIdentity(
-                                ClaimedVolume.require(volumes, copy.volume()),
-                                metadata.staged() != null ? metadata.staged() : metadata.former());
-                target.disk().restage(copy.volume(), copy.id(), identity);
-                staged.put(copy.volume(), identity);
-            }
-            return staged;
-        });
+        Handover handover = handovers.create(plan.volumes(), plan.node());
+        for (RetainedCopy copy : plan.copies()) {
+            handover.useRetained(copy);
+        }
+        handover.run();
         handover.awaitServices();
     }
 }

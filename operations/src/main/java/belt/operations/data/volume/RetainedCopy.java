@@ -53,7 +53,12 @@ public record RetainedCopy(NodeSummary node, InactiveCopy copy, boolean claimed)
             if (!volume.name().equals(volume())) {
                 continue;
             }
-            VolumeHandover.requireNotHeld(volume);
+            if (volume.claim().moving()) {
+                throw new BeltException.Conflict(
+                                VolumeProblem.IN_USE,
+                                "volume " + volume() + " is being moved or restored")
+                        .withRemedy("belt op ls");
+            }
             VolumeIdentity identity = volume.claim().identity();
             if (identity != null
                     && (identity.equals(metadata().former())

@@ -12,14 +12,13 @@ import belt.provision.ssh.SshClient;
 import belt.provision.ssh.SshSession;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 
 /// Carries out moves of volumes.
 public final class VolumeMover {
     private final ClusterState cluster;
     private final Apis apis;
     private final ClusterSsh ssh;
-    private final VolumeHandover.Factory handovers;
+    private final Handover.Factory handovers;
     private final MoveNode.Factory moveNodes;
     private final GroupMove.Factory groupMoves;
 
@@ -27,7 +26,7 @@ public final class VolumeMover {
             ClusterState cluster,
             Apis apis,
             ClusterSsh ssh,
-            VolumeHandover.Factory handovers,
+            Handover.Factory handovers,
             MoveNode.Factory moveNodes,
             GroupMove.Factory groupMoves) {
         this.cluster = cluster;
@@ -54,8 +53,8 @@ public final class VolumeMover {
 
     /// Gives claims to a node without copying: their tasks get whatever it has under these names.
     public void claim(List<ClaimedVolume> volumes, NodeSummary target) throws InterruptedException {
-        VolumeHandover handover = handovers.create(volumes, target);
-        handover.run(Map::of);
+        Handover handover = handovers.create(volumes, target);
+        handover.run();
         handover.awaitServices();
     }
 
@@ -68,24 +67,18 @@ public final class VolumeMover {
 
     private void run(List<ClaimedVolume> group, NodeSummary target) throws InterruptedException {
         group.forEach(each -> new VolumeMove(each, target.hostname()).check());
-        group.forEach(VolumeHandover::requireNotHeld);
+
         NodeSummary source = group.getFirst().node().orElseThrow();
         if (source.id().equals(target.id())) {
             return;
         }
-        VolumeHandover handover = handovers.create(group, target);
-        copy(handover, group, target, Map::of);
+        Handover handover = handovers.create(group, target);
+        copy(handover, group, target);
         handover.awaitServices();
     }
 
-    /// Copies some or all volumes of a handover from their node, and commits the handover.
-    ///
-    /// @param others provides the copies of its other volumes
-    void copy(
-            VolumeHandover handover,
-            List<ClaimedVolume> group,
-            NodeSummary target,
-            VolumeHandover.Work others)
+    /// Copies some or all volumes of a handover from their node, and runs the handover.
+    void copy(Handover handover, List<ClaimedVolume> group, NodeSummary target)
             throws InterruptedException {
         NodeSummary source = group.getFirst().node().orElseThrow();
         OutdatedNodes.requireNone(apis.machineNodes(List.of(source, target)));
@@ -100,7 +93,7 @@ public final class VolumeMover {
                             group,
                             moveNodes.create(source, from, reading),
                             moveNodes.create(target, to, writing))
-                    .run(others);
+                    .run();
         }
     }
 }

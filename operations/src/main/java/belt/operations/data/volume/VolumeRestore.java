@@ -7,9 +7,6 @@ import belt.core.BeltException;
 import belt.core.StackLabel;
 import belt.model.LocalVolume;
 import belt.model.NodeVolumes;
-import belt.model.ProjectMount;
-import belt.model.VolumeIdentity;
-import belt.model.backup.RepositoryRequest;
 import belt.model.backup.VolumeSnapshot;
 import belt.operations.access.api.Apis;
 import belt.operations.applications.stack.AnonymousVolumes;
@@ -17,7 +14,6 @@ import belt.operations.workspace.invocation.Reporter;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,11 +23,10 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Restores a snapshot together with those that were taken at the same moment. They are staged beside the present data, so tasks stop only
-/// for the exchange, and not at all if a download fails. An instance runs once.
+/// Chooses a snapshot and those that were taken at the same moment, and has the leader restore them. An instance runs once.
 public final class VolumeRestore {
     private final Apis apis;
-    private final VolumeHandover.Factory handovers;
+    private final Handover.Factory handovers;
     private final BiFunction<BackupJob, NodeSummary, BackupRepository> repositories;
     private final VolumeMover mover;
     private final Reporter out;
@@ -58,7 +53,7 @@ public final class VolumeRestore {
     /// @throws BeltException.Refused if a service would not run afterwards
     public VolumeRestore(
             Apis apis,
-            VolumeHandover.Factory handovers,
+            Handover.Factory handovers,
             BiFunction<BackupJob, NodeSummary, BackupRepository> repositories,
             VolumeMover mover,
             Reporter out,
@@ -209,7 +204,7 @@ public final class VolumeRestore {
     public List<String> run(Request request) throws InterruptedException {
         String snapshot = request.snapshots().getFirst();
         List<ClaimedVolume> moved = plannedMoves().stream().map(VolumeMove::volume).toList();
-        moved.forEach(VolumeHandover::requireNotHeld);
+
         choose(job, list(job, snapshot), snapshot);
         for (ClaimedVolume other : group) {
             if (!chosenVolumes().contains(other.name()) && !moved.contains(other)) {
@@ -247,29 +242,12 @@ public final class VolumeRestore {
                                 .distinct()
                                 .toList(),
                         target);
-        handover.requireNoForeignWriter();
-        var copies = new HashMap<String, VolumeIdentity>();
-        try {
-            for (Map.Entry<BackupJob, List<VolumeSnapshot>> source : chosen.entrySet()) {
-                var fetches = new ArrayList<RepositoryRequest.Fetch>();
-                for (VolumeSnapshot each : source.getValue()) {
-                    VolumeIdentity identity =
-                            identity(
-                                    handover, ClaimedVolume.require(restored, each.volume()), each);
-                    copies.put(each.volume(), identity);
-                    fetches.add(new RepositoryRequest.Fetch(each, identity, job.stackLabels()));
-                }
-                fetch(source.getKey(), fetches);
-            }
-            if (moved.isEmpty()) {
-                handover.run(() -> replacePaths(copies));
-            } else {
-                mover.copy(handover, moved, target, () -> replacePaths(copies));
-            }
-        } finally {
-            if (!handover.mayHaveCommitted()) {
-                discard(copies);
-            }
+        chosen.forEach((source, snapshots) ->
+                snapshots.forEach(each -> handover.useSnapshot(each, source)));
+        if (moved.isEmpty()) {
+            handover.run();
+        } else {
+            mover.copy(handover, moved, target);
         }
         laterJobs.forEach(out::warn); // first, because a service may not start without them
         handover.awaitServices();
@@ -309,37 +287,6 @@ public final class VolumeRestore {
                         .withRemedy("belt volume snapshots " + job.volume());
             }
         }
-    }
-
-    /// Activates the copies of node paths, which claims cannot name.
-    ///
-    /// @return the other copies
-    private Map<String, VolumeIdentity> replacePaths(Map<String, VolumeIdentity> copies)
-            throws InterruptedException {
-        var volumes = new HashMap<>(copies);
-        for (Map.Entry<String, VolumeIdentity> copy : copies.entrySet()) {
-            if (ProjectMount.isNodePath(copy.getKey())) {
-                apis.of(apis.requireMachine(target))
-                        .disk()
-                        .replacePath(copy.getKey(), copy.getValue());
-                out.say(
-                        "any replaced data of %s is kept next to the path on %s, with the suffix .replaced-%s"
-                                .formatted(
-                                        copy.getKey(), target.hostname(), copy.getValue().copy()));
-                volumes.remove(copy.getKey());
-            }
-        }
-        return volumes;
-    }
-
-    /// A snapshot of another data set begins a new one, so that later backups expire the snapshots of neither.
-    private static VolumeIdentity identity(
-            VolumeHandover handover, ClaimedVolume volume, VolumeSnapshot snapshot)
-            throws InterruptedException {
-        VolumeIdentity next = handover.nextIdentity(volume);
-        return snapshot.dataSet().isEmpty() || snapshot.dataSet().equals(next.id())
-                ? next
-                : handover.nextIdentity(volume, null);
     }
 
     private Instant oldestSnapshotTime() {
@@ -499,15 +446,6 @@ public final class VolumeRestore {
         }
     }
 
-    private void fetch(BackupJob source, List<RepositoryRequest.Fetch> fetches)
-            throws InterruptedException {
-        try {
-            repositories.apply(source, target).fetch(fetches);
-        } catch (BeltException.OperationFailed e) {
-            throw notFetched(e);
-        }
-    }
-
     private BeltException notFetched(BeltException cause) {
         return cause.code() != VolumeProblem.REPOSITORY
                 ? cause
@@ -517,18 +455,5 @@ public final class VolumeRestore {
                                 cause)
                         .withDetail(String.valueOf(cause.getMessage()))
                         .withRemedy("belt volume snapshots " + job.volume());
-    }
-
-    private void discard(Map<String, VolumeIdentity> copies) throws InterruptedException {
-        try {
-            ClusterClient node = apis.of(apis.requireMachine(target));
-            copies.forEach((name, identity) -> node.disk().discard(name, identity));
-        } catch (BeltException e) {
-            out.warn(
-                    "the downloaded data stays on "
-                            + target.hostname()
-                            + " until it expires: "
-                            + e.getMessage());
-        }
     }
 }

@@ -29,6 +29,8 @@ import belt.model.StoredResource;
 import belt.model.Task;
 import belt.model.TaskId;
 import belt.model.Usage;
+import belt.model.backup.HandoverRequest;
+import belt.model.backup.VolumeHandover;
 import belt.model.health.ClusterProblem;
 import belt.model.health.ServiceVerdict;
 import belt.model.preview.Finding;
@@ -173,6 +175,11 @@ public interface ClusterControl {
     long putClaims(List<ClaimChange> changes);
 
     void removeClaim(String volume, long version);
+
+    /// Has no effect if the request is repeated.
+    void submitHandover(HandoverRequest request);
+
+    void signalHandover(String id, VolumeHandover.Signal signal);
 
     /// Revokes a join ticket; has no effect if there is none.
     void removeTicket(String id);

@@ -6,7 +6,6 @@ import belt.model.StagedCopy;
 import belt.model.VolumeIdentity;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 
 /// The volumes on this node and their copies. The agent's `VolumeStaging` documents the operations.
 public interface NodeDisk {
@@ -19,15 +18,9 @@ public interface NodeDisk {
 
     void seal(String volume, VolumeIdentity identity) throws InterruptedException;
 
-    void restage(String volume, String id, VolumeIdentity identity) throws InterruptedException;
-
     void discard(String volume, VolumeIdentity identity) throws InterruptedException;
 
     boolean activate(String volume, VolumeIdentity identity) throws InterruptedException;
 
-    void retire(String volume, @Nullable VolumeIdentity identity) throws InterruptedException;
-
     void remove(String volume, String id) throws InterruptedException;
-
-    void replacePath(String claim, VolumeIdentity identity) throws InterruptedException;
 }

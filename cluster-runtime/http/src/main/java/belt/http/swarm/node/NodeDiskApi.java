@@ -83,7 +83,7 @@ public final class NodeDiskApi {
                 return;
             }
             case "seal" -> disk.seal(volume, identity(body));
-            case "restage" -> disk.restage(volume, body.text("ID"), identity(body));
+
             case "discard" -> disk.discard(volume, identity(body));
             case "activate" -> {
                 if (!disk.activate(volume, identity(body))) {
@@ -91,8 +91,7 @@ public final class NodeDiskApi {
                             "volume " + volume + " has no staged copy with this identity");
                 }
             }
-            case "replace-path" -> disk.replacePath(volume, identity(body));
-            case "retire" -> disk.retire(volume, VolumeJson.readIdentity(body));
+
             case "remove-copy" -> disk.remove(volume, body.text("ID"));
             default -> throw ApiError.notFound("page not found");
         }

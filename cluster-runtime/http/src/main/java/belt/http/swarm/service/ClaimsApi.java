@@ -154,12 +154,16 @@ public final class ClaimsApi {
         if (version < 0) {
             throw ApiError.badRequest("invalid claim version " + version);
         }
+        if (body.flag("Moving")) {
+            throw ApiError.badRequest(
+                    "this version of belt is too old to move or restore volumes in this cluster: install the cluster's version");
+        }
         Node node = leading.store().read(view -> Lookup.node(view, body.text("NodeID")));
         return new ClaimChange(
                 volume,
                 version,
                 node.id(),
-                body.flag("Moving"),
+                false,
                 VolumeJson.readIdentity(body),
                 body.flag("Adopt"));
     }

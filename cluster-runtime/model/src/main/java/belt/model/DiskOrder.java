@@ -1,0 +1,49 @@
+package belt.model;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// A step of a volume handover that only a node can take. The leader repeats it until it has stored the result, so it must be repeatable.
+///
+/// @param retained the id of the copy to restage; otherwise empty
+/// @param services for a check, the names of the services whose containers are about to stop, and are waited for
+/// @param error empty unless it is done and has failed
+public record DiskOrder(
+        String id,
+        NodeId node,
+        Kind kind,
+        String volume,
+        @Nullable VolumeIdentity identity,
+        String retained,
+        List<String> services,
+        boolean done,
+        String error) {
+    public enum Kind {
+        /// Fails if a running container mounts the volume.
+        CHECK_UNUSED,
+        /// Stages a retained copy under the identity.
+        RESTAGE,
+        /// Replaces a claimed path of the node with its sealed copy, because a claim cannot name such a copy.
+        REPLACE_PATH,
+        /// Turns the volume into a retained copy, provided that it has the identity.
+        RETIRE,
+        /// Deletes what is staged under the identity.
+        DISCARD
+    }
+
+    /// @param order its id
+    /// @param error empty after a success
+    public record Result(String order, String error) {}
+
+    public DiskOrder {
+        services = List.copyOf(services);
+    }
+
+    public DiskOrder finished(String problem) {
+        return new DiskOrder(id, node, kind, volume, identity, retained, services, true, problem);
+    }
+
+    public boolean succeeded() {
+        return done && error.isEmpty();
+    }
+}
