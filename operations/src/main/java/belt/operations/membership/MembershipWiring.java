@@ -459,6 +459,7 @@ public final class MembershipWiring {
     public List<LeaderOperations> leaderOperations() {
         var kinds = new ArrayList<LeaderOperations>();
         kinds.add(new ApplicationsWiring(context).deploymentOperations());
+        kinds.add(new DataWiring(context).handoverOperations());
         return kinds;
     }
 

@@ -6,6 +6,7 @@ import belt.control.ops.ClaimOps;
 import belt.control.ops.ClusterOps;
 import belt.control.ops.DataKeyOps;
 import belt.control.ops.FileOps;
+import belt.control.ops.HandoverOps;
 import belt.control.ops.MirrorOps;
 import belt.control.ops.MoveOps;
 import belt.control.ops.NetworkOps;
@@ -58,6 +59,8 @@ import belt.model.Usage;
 import belt.model.deploy.DeploymentRequest;
 import belt.model.deploy.Report;
 import belt.model.deploy.WaitRequest;
+import belt.model.backup.HandoverRequest;
+import belt.model.backup.VolumeHandover;
 import belt.model.health.ClusterProblem;
 import belt.model.health.ServiceVerdict;
 import belt.model.preview.Finding;
@@ -88,6 +91,7 @@ public final class DaemonControl implements ClusterControl {
     private final DataKeyOps dataKeys;
     private final TicketOps tickets;
     private final ClaimOps claims;
+    private final HandoverOps handovers;
     private final OperatorOps operators;
     private final FileOps files;
     private final ResourceOps resources;
@@ -107,6 +111,7 @@ public final class DaemonControl implements ClusterControl {
         this.dataKeys = new DataKeyOps(role.store(), role.raft());
         this.tickets = new TicketOps(role.raft());
         this.claims = new ClaimOps(role.store(), role.raft());
+        this.handovers = new HandoverOps(role.store(), role.raft());
         this.operators = new OperatorOps(role.store(), role.raft(), role.clock());
         this.files = new FileOps(role.store(), role.raft());
         this.resources = new ResourceOps(role.store(), role.raft());
@@ -341,6 +346,16 @@ public final class DaemonControl implements ClusterControl {
     @Override
     public void removeClaim(String volume, long version) {
         claims.remove(volume, version);
+    }
+
+    @Override
+    public void submitHandover(HandoverRequest request) {
+        handovers.submit(request);
+    }
+
+    @Override
+    public void signalHandover(String id, VolumeHandover.Signal signal) {
+        handovers.signal(id, signal);
     }
 
     @Override

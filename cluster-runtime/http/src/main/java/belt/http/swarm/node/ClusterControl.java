@@ -32,6 +32,8 @@ import belt.model.Usage;
 import belt.model.deploy.DeploymentRequest;
 import belt.model.deploy.Report;
 import belt.model.deploy.WaitRequest;
+import belt.model.backup.HandoverRequest;
+import belt.model.backup.VolumeHandover;
 import belt.model.health.ClusterProblem;
 import belt.model.health.ServiceVerdict;
 import belt.model.preview.Finding;
@@ -192,6 +194,11 @@ public interface ClusterControl {
     long putClaims(List<ClaimChange> changes);
 
     void removeClaim(String volume, long version);
+
+    /// Has no effect if the request is repeated.
+    void submitHandover(HandoverRequest request);
+
+    void signalHandover(String id, VolumeHandover.Signal signal);
 
     /// Revokes a join ticket; has no effect if there is none.
     void removeTicket(String id);
