@@ -157,7 +157,8 @@ class NetworkEditsTest {
     void aNetworkThatTheClusterRefusesLeavesTheServicesRunning() throws IOException {
         up(0, "labels: {tier: data}", "");
 
-        assertThat(up(2, "ipam: {config: [{subnet: 127.8.0.0/24}]}", "")).contains("have been started again");
+        assertThat(up(2, "ipam: {config: [{subnet: 127.8.0.0/24}]}", ""))
+                .contains("have been started again");
 
         assertThat(data().labels()).containsEntry("tier", "data");
         assertRunningOnData();

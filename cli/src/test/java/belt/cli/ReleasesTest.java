@@ -1,10 +1,5 @@
 package belt.cli;
 
-import java.util.stream.Collectors;
-import belt.model.deploy.DeploymentState;
-import java.util.stream.IntStream;
-import org.junit.jupiter.api.Tag;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import belt.client.ClaimSummary;
@@ -16,6 +11,7 @@ import belt.daemon.testkit.FakeTask;
 import belt.daemon.testkit.FakeTasks;
 import belt.model.ServiceSpec;
 import belt.model.TaskState;
+import belt.model.deploy.DeploymentState;
 import belt.model.state.StackReleases;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -23,8 +19,11 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.FutureTask;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -216,12 +215,12 @@ class ReleasesTest {
     void aDeploymentStopsWhenARollbackHasTakenOver() throws Exception {
         deploy("services: {web: {image: 'app:1'}}");
         Command waiting = begin(deployment(MIGRATED.formatted(2)));
-Await.until("the migration runs", this::migrations, count -> count == 1);
+        Await.until("the migration runs", this::migrations, count -> count == 1);
         rollBack(0);
         completeMigrations();
 
-assertThat(waiting.exit().get()).isEqualTo(6);
-assertThat(waiting.run().err).contains("[stack.concurrent-deployment]");
+        assertThat(waiting.exit().get()).isEqualTo(6);
+        assertThat(waiting.run().err).contains("[stack.concurrent-deployment]");
         assertThat(spec("web").image()).isEqualTo("app:1");
     }
 
@@ -236,7 +235,9 @@ assertThat(waiting.run().err).contains("[stack.concurrent-deployment]");
 
     private void completeMigrations() {
         tasks.exit(FakeTask.ofService("shop_migrate"), 0);
-        tasks.all().stream().filter(task -> task.spec().name().equals("shop_migrate")).forEach(task -> task.exit(0));
+        tasks.all().stream()
+                .filter(task -> task.spec().name().equals("shop_migrate"))
+                .forEach(task -> task.exit(0));
     }
 
     @Test
@@ -261,7 +262,10 @@ assertThat(waiting.run().err).contains("[stack.concurrent-deployment]");
         Command first = begin(deployment(MIGRATED.formatted(1)));
         Await.until("the migration runs", this::migrations, count -> count == 1);
         Command second = begin(deployment(MIGRATED.formatted(2)));
-        Await.until("it is queued", () -> api.resources().list(DeploymentState.KIND).size(), count -> count == 2);
+        Await.until(
+                "it is queued",
+                () -> api.resources().list(DeploymentState.KIND).size(),
+                count -> count == 2);
 
         completeMigrations();
 
@@ -279,11 +283,15 @@ assertThat(waiting.run().err).contains("[stack.concurrent-deployment]");
         for (int version : List.of(1, 2)) {
             deploy(
                     IntStream.range(0, 500)
-                            .mapToObj(i -> "  s%d: {image: 'app:%d', deploy: {replicas: 0, endpoint_mode: dnsrr}, environment: {TEXT: %s}}\n".formatted(i, version, "x".repeat(3_000)))
+                            .mapToObj(i ->
+                                    "  s%d: {image: 'app:%d', deploy: {replicas: 0, endpoint_mode: dnsrr}, environment: {TEXT: %s}}\n"
+                                            .formatted(i, version, "x".repeat(3_000)))
                             .collect(Collectors.joining("", "services:\n", "")));
         }
 
-        assertThat(api.services().list()).hasSize(500).allMatch(service -> service.image().equals("app:2"));
+        assertThat(api.services().list())
+                .hasSize(500)
+                .allMatch(service -> service.image().equals("app:2"));
     }
 
     @Test

@@ -21,6 +21,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -107,6 +108,28 @@ class RoundTripsTest {
     }
 
     @Test
+    void ofAChangedProject() throws Exception {
+        startAlone();
+        for (int count : List.of(2, 20)) {
+            writeProject(count, "web#: {build: app, environment: [A=0]}");
+            StoredBuilds.store(cluster, 1);
+            cluster.belt("compose up -d");
+
+            var edits = new AtomicInteger();
+
+            within(
+                    10,
+                    0,
+                    "compose up -d",
+                    () ->
+                            writeProject(
+                                    count,
+                                    "web#: {build: app, environment: [A=%d]}"
+                                            .formatted(edits.incrementAndGet())));
+        }
+    }
+
+    @Test
     void ofEverydayCommands() throws Exception {
         cluster = HostedCluster.start(2, "swarm join node1 node2");
         Path socket = cluster.folder().resolve("engine");
@@ -141,7 +164,16 @@ class RoundTripsTest {
 
     /// Runs a command across a {@link DistantLink}, and repeats it if a busy machine may have raised the count.
     private BeltRun within(int limit, int exit, String command) throws IOException {
+        return within(limit, exit, command, () -> {});
+    }
+
+    private interface Edit {
+        void run() throws IOException;
+    }
+
+    private BeltRun within(int limit, int exit, String command, Edit before) throws IOException {
         for (int attempt = 1; ; attempt++) {
+            before.run();
             try (var link = new DistantLink(cluster.hosts())) {
                 BeltRun run = cluster.operator();
                 run.env.put("BELT_API_PORT", Integer.toString(link.port()));

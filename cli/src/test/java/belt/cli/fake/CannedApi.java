@@ -366,8 +366,8 @@ public final class CannedApi implements AutoCloseable {
                     exchange,
                     200,
                     "[{\"Payload\":\"" + Base64.getEncoder().encodeToString(report) + "\"}]");
-        return;
-}
+            return;
+        }
         // Commands then use the local directory alone, and the docker CLI.
         if (path.startsWith("/belt/v1/mirror") || path.startsWith("/belt/v1/containers/")) {
             reply(exchange, 404, "{\"message\":\"page not found\"}");

@@ -82,8 +82,6 @@ public final class ClusterClient implements AutoCloseable {
         return api.hasRead(read);
     }
 
-
-
     /// The same connections. The leader refuses a change of a service that has other risks than these.
     public ClusterClient accepting(Set<String> risks) {
         return new ClusterClient(api.accepting(risks));

@@ -1,7 +1,5 @@
 package belt.client;
 
-import belt.core.BeltException;
-
 import static belt.client.ApiRequests.NOTHING;
 import static belt.client.ApiRequests.filters;
 import static belt.client.ApiRequests.word;
@@ -134,8 +132,6 @@ public final class TaskClient {
     public TaskSamples upToDate(Collection<ServiceSummary> services) {
         return samples(services, Map.of("_up-to-date", List.of("true")));
     }
-
-
 
     static String samplePath(ServiceSummary service, Map<String, List<String>> filters, int limit) {
         var own = new HashMap<>(filters);

@@ -188,7 +188,8 @@ class RightsTest {
                 .filteredOn(route -> !route.method().matches("GET|HEAD"))
                 // Handovers change claims, and are checked by their content.
                 .filteredOn(route -> !route.pattern().startsWith("/belt/v1/handovers"))
-                // Networks, tasks, containers, images, binds, claims, logins and failure reports belong to
+                // Networks, tasks, containers, images, binds, claims, logins and failure reports
+                // belong to
                 // deployments. Resources are checked by kind, and relayed requests by the node that
                 // receives them. A preview changes nothing.
                 .filteredOn(route ->

@@ -8,6 +8,7 @@ import belt.cli.command.RelocationGuard;
 import belt.cli.command.service.RouteReport;
 import belt.cli.term.Interrupts;
 import belt.core.BeltException;
+import belt.model.ServiceSpec;
 import belt.model.deploy.Expectation;
 import belt.operations.Progress;
 import belt.operations.applications.ApplicationsWiring;
@@ -109,7 +110,12 @@ public final class DeployRun {
                             deployment
                                     .submit(plan, guard.relocation().reassignments(), verification)
                                     .orElse(null);
-                    if (submission != null) {
+                    // A project that needs neither firewalls nor a progress display is followed in
+                    // one request.
+                    if (submission != null
+                            && (ports.hasFirewalls()
+                                    || until == DeploymentWait.Until.CONVERGED
+                                    || verification.isEmpty())) {
                         try (var _ = watching(submission)) {
                             submission.awaitChanges();
                         }
@@ -228,7 +234,9 @@ public final class DeployRun {
                 if (until == DeploymentWait.Until.HEALTHY) {
                     requireOpenPorts.run();
                 }
-                RouteReport.show(call, call.apis(), services, until::failsOn);
+                if (stack.services().values().stream().anyMatch(ServiceSpec::hasRoutes)) {
+                    RouteReport.show(call, call.apis(), services, until::failsOn);
+                }
             } catch (BeltException.OperationFailed e) {
                 plan.recordFailure(call.apis(), e);
                 throw e;

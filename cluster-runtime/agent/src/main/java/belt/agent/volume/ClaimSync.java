@@ -1,7 +1,5 @@
 package belt.agent.volume;
 
-import belt.core.Outcome;
-
 import belt.agent.problem.AgentProblem;
 import belt.agent.task.VolumeCheck;
 import belt.agent.timer.Timer;

@@ -349,8 +349,9 @@ record Steps(
         DeploymentStep current = request.steps().get(state.next());
         if (current instanceof ReplaceNetwork step
                 && objects.findNetwork(step.interim().name()).isPresent()) {
-            String restored = "the services of network " + step.spec().name() + " have been started again";
-return Optional.of(
+            String restored =
+                    "the services of network " + step.spec().name() + " have been started again";
+            return Optional.of(
                     new NetworkReplacement(objects, writer, step, patience)
                             .restore(state.failing(failure.leaving(restored))));
         }

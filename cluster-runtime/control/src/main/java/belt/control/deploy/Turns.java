@@ -96,7 +96,9 @@ record Turns(View view, String id, DeploymentState state, DeploymentRequest requ
                 .or(() ->
                         rivals().stream()
                                 .filter(this::precedes)
-                                .min(Comparator.comparing(other -> other.value().header().order()))
+                                .min(
+                                        Comparator.comparingLong(
+                                                other -> other.value().header().order()))
                                 .map(Turns::waitingFor));
     }
 

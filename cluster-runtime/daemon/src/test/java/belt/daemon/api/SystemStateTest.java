@@ -1,13 +1,5 @@
 package belt.daemon.api;
 
-import belt.model.deploy.DeploymentPart;
-import belt.model.deploy.DeploymentRequest;
-import belt.model.deploy.DeploymentState;
-import belt.model.deploy.DeploymentStep;
-import belt.model.Mount;
-import belt.model.route.ProxyLabels;
-import belt.model.deploy.TimeLimit;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -27,10 +19,17 @@ import belt.daemon.testkit.TestNode;
 import belt.model.FileKind;
 import belt.model.FileReference;
 import belt.model.FileSpec;
+import belt.model.Mount;
 import belt.model.NetworkAttachmentConfig;
 import belt.model.NetworkSpec;
 import belt.model.ServiceSpec;
 import belt.model.TypedResource;
+import belt.model.deploy.DeploymentPart;
+import belt.model.deploy.DeploymentRequest;
+import belt.model.deploy.DeploymentState;
+import belt.model.deploy.DeploymentStep;
+import belt.model.deploy.TimeLimit;
+import belt.model.route.ProxyLabels;
 import belt.model.state.AcmeOrder;
 import belt.model.state.AutoscalerCredentials;
 import belt.model.state.GroupStatus;
@@ -309,18 +308,41 @@ class SystemStateTest {
             ServiceSpec web = ServiceSpec.ofImage("web", "hello");
             for (DeploymentStep step :
                     List.of(
-                            new DeploymentStep.CreateService(web.withName("root").changeContainer(container -> container.mounts(List.of(Mount.of("bind", "/", "/host", false))))),
+                            new DeploymentStep.CreateService(
+                                    web.withName("root")
+                                            .changeContainer(container ->
+                                                    container.mounts(
+                                                            List.of(
+                                                                    Mount.of(
+                                                                            "bind", "/", "/host",
+                                                                            false))))),
                             new DeploymentStep.CreateService(web.withName(ProxyLabels.SERVICE)),
-                            new DeploymentStep.StoreReleases(new StackReleases(List.of(Release.of(List.of(web))), "d1", true, List.of(), List.of(), List.of())),
+                            new DeploymentStep.StoreReleases(
+                                    new StackReleases(
+                                            List.of(Release.of(List.of(web))),
+                                            "d1",
+                                            true,
+                                            List.of(),
+                                            List.of(),
+                                            List.of())),
                             new DeploymentStep.UndoAdoption())) {
                 var request =
                         new DeploymentRequest(
-                                "d1", "shop", DeploymentRequest.Kind.DEPLOYMENT, null, List.of(), List.of(new DeploymentStep.CreateService(web), step), List.of(), new TimeLimit(Duration.ofMinutes(1), false));
+                                "d1",
+                                "shop",
+                                DeploymentRequest.Kind.DEPLOYMENT,
+                                null,
+                                List.of(),
+                                List.of(new DeploymentStep.CreateService(web), step),
+                                List.of(),
+                                new TimeLimit(Duration.ofMinutes(1), false));
 
-                assertThatThrownBy(() -> ci.deployments().submit(request)).hasMessageContaining("needs the role admin");
+                assertThatThrownBy(() -> ci.deployments().submit(request))
+                        .hasMessageContaining("needs the role admin");
             }
             assertThat(ci.resources().list(DeploymentState.KIND)).isEmpty();
-            assertThatThrownBy(() -> ci.resources().list(DeploymentPart.KIND)).hasMessageContaining("not allowed");
+            assertThatThrownBy(() -> ci.resources().list(DeploymentPart.KIND))
+                    .hasMessageContaining("not allowed");
         }
     }
 

@@ -163,6 +163,7 @@ public final class Deployment {
             plan.recordFailure(apis, e);
             throw e;
         }
+        apis.recentManager().endSnapshot();
         DeploymentRequest request = run.request(verification, leader.convergence().limit());
         if (request.steps().isEmpty()) {
             return Optional.empty();

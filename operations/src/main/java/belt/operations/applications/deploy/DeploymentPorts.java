@@ -246,6 +246,11 @@ public final class DeploymentPorts {
         }
     }
 
+    /// Whether {@link #update} can have anything to do.
+    public boolean hasFirewalls() {
+        return !firewalls.isEmpty();
+    }
+
     /// Closes the ports of removed services before a new service could be exposed through them.
     public void closeAbandoned(Exclusive lock) throws InterruptedException {
         for (Firewall firewall : firewalls) {

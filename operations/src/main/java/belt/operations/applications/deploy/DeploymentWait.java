@@ -1,5 +1,7 @@
 package belt.operations.applications.deploy;
 
+import belt.client.ClusterClient;
+import belt.client.Read;
 import belt.core.BeltException;
 import belt.model.Dialect;
 import belt.model.ServiceSpec;
@@ -17,6 +19,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Waits for the services of a deployment, and reports what only their tasks can reveal.
 ///
@@ -82,7 +85,15 @@ public record DeploymentWait(
     public void check(List<StackPlan> plans, Collection<String> services, Until until)
             throws InterruptedException {
         if (until != Until.ACCEPTED && !services.isEmpty()) {
-            recordingFailure(plans, () -> checkServices(plans, services, until));
+            try (var _ =
+                    apis.readAhead(
+                            Stream.concat(
+                                            Stream.of(Read.SERVICES),
+                                            plans.stream()
+                                                    .map(plan -> Read.tasksOfStack(plan.stack())))
+                                    .toList())) {
+                recordingFailure(plans, () -> checkServices(plans, services, until));
+            }
         }
     }
 
@@ -100,30 +111,34 @@ public record DeploymentWait(
 
     private void checkServices(List<StackPlan> plans, Collection<String> services, Until until)
             throws InterruptedException {
-        if (plans.stream().anyMatch(StackPlan::isRollback)) {
-            BindConflicts.requireNoNew(apis.recentManager(), services, out);
-        } else {
-            BindConflicts.requireNone(
-                    apis.recentManager(),
-                    services,
-                    plans.stream().flatMap(StackPlan::services).map(ServiceSpec::name).toList(),
-                    out);
-        }
+
+        ClusterClient manager = apis.manager().client();
         for (StackPlan plan : plans) {
-            DeployedProject project = projects.apply(plan.stack());
             List<String> containers =
                     plan.services()
                             .filter(spec -> spec.dialect().has(Dialect.Rule.CONTAINER_LIFECYCLE))
                             .map(ServiceSpec::name)
                             .toList();
             if (!containers.isEmpty()) {
-                project.warnOfDifferences(containers);
+                projects.apply(plan.stack()).warnOfDifferences(containers);
             }
-            if (until == Until.HEALTHY) {
-                project.awaitHealthy(services);
+        }
+        if (plans.stream().anyMatch(StackPlan::isRollback)) {
+            BindConflicts.requireNoNew(manager, services, out);
+        } else {
+            BindConflicts.requireNone(
+                    manager,
+                    services,
+                    plans.stream().flatMap(StackPlan::services).map(ServiceSpec::name).toList(),
+                    out);
+        }
+        if (until == Until.HEALTHY) {
+            for (StackPlan plan : plans) {
+                projects.apply(plan.stack()).awaitHealthy(services);
             }
         }
         if (until != Until.STARTED) {
+            manager.endSnapshot();
             ports.require(services, until == Until.HEALTHY);
         }
     }

@@ -44,13 +44,23 @@ public final class Submission {
         if (!report.applied() || verification.isEmpty()) {
             reports.requireSuccess(report);
         }
-        whenApplied.run();
+        applied();
     }
 
     /// Waits until its services are as expected.
     public void awaitEnd(Progress progress) throws InterruptedException {
         Convergence.announce(verification, progress);
-        reports.requireSuccess(follow(false, progress));
+        Report report = follow(false, progress);
+        if (report.applied()) {
+            applied();
+        }
+        reports.requireSuccess(report);
+    }
+
+    private void applied() throws InterruptedException {
+        Work due = whenApplied;
+        whenApplied = () -> {};
+        due.run();
     }
 
     private Report follow(boolean untilApplied, Progress progress) throws InterruptedException {

@@ -289,8 +289,11 @@ public final class DeployedProject {
 
     /// Warns about services that have exited, and about differences from Compose.
     public void warnOfDifferences(Collection<String> changed) throws InterruptedException {
-        List<ServiceSummary> services = manager().services().requireAll(changed);
-        TaskSamples samples = manager().tasks().samples(services, Map.of());
+        List<ServiceSummary> services =
+                manager().services().list().stream()
+                        .filter(each -> changed.contains(each.name()))
+                        .toList();
+        TaskSamples samples = manager().tasks().samples(services, Read.tasksOfStack(name));
         for (ServiceSummary service : services) {
             // The tasks of a scheduled job have nothing to do with this command.
             if (service.schedule().isEmpty()

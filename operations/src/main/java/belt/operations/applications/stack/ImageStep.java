@@ -76,6 +76,7 @@ public sealed interface ImageStep extends StackStep {
             implements ImageStep, Bookkeeping {
         @Override
         public void execute(StackRun run) throws InterruptedException {
+            run.readAhead();
             run.images()
                     .recordTags(
                             run.manager(),

@@ -2,8 +2,10 @@ package belt.operations.applications.stack;
 
 import belt.client.ClusterClient;
 import belt.client.NodeSummary;
+import belt.client.Read;
 import belt.client.ServiceSummary;
 import belt.client.TaskGroup;
+import belt.client.TaskSamples;
 import belt.core.BeltException;
 import belt.core.RandomId;
 import belt.core.Secret;
@@ -20,6 +22,7 @@ import belt.model.exposure.RouteComparison;
 import belt.model.image.ClusterImage;
 import belt.model.image.ImageName;
 import belt.model.placement.HostGroups;
+import belt.model.state.ImageTags;
 import belt.model.state.StackReleases;
 import belt.operations.access.api.Apis;
 import belt.operations.applications.bind.BindImage;
@@ -113,6 +116,22 @@ public final class StackRun {
         draft.kind = kind;
         draft.basis = basis;
         draft.migrations = migrations;
+    }
+
+    /// Reads what the remaining steps need in one round trip. Call this after the builds, which may take long.
+    void readAhead() throws InterruptedException {
+        if (current.services().findAny().isEmpty()) {
+            return;
+        }
+        apis.readAhead(
+                List.of(
+                        Read.SERVICES,
+                        Read.resources(ImageTags.KIND, ImageTags.NAME),
+                        Read.NETWORKS,
+                        Read.NODES,
+                        Read.CLAIMS,
+                        Read.NODE_VOLUMES));
+        var _ = apis.manager();
     }
 
     /// Adds a step for the leader.
@@ -249,13 +268,17 @@ public final class StackRun {
 
     private void inspectImages(ImageStep.InspectImages inspection, List<StackStep> candidates)
             throws InterruptedException {
+        List<StackStep> due =
+                candidates.stream()
+                        .filter(step ->
+                                step.deployed()
+                                        .filter(spec -> !spec.exec() && inspected.add(spec.name()))
+                                        .isPresent())
+                        .toList();
+        var updated = new Updated(manager(), due);
         var requests = new ArrayList<ImageInspector.Request>();
-        for (StackStep step : candidates) {
-            if (step.deployed()
-                    .filter(spec -> !spec.exec() && inspected.add(spec.name()))
-                    .isPresent()) {
-                findRequest(inspection, step).ifPresent(requests::add);
-            }
+        for (StackStep step : due) {
+            findRequest(inspection, step, updated).ifPresent(requests::add);
         }
         if (!requests.isEmpty()) {
             imageVolumes.putAll(new ImageInspector(apis, stop).volumes(requests));
@@ -263,8 +286,46 @@ public final class StackRun {
         }
     }
 
+    /// The services that some steps update. Reads them all at once, on first use.
+    private static final class Updated {
+        private final ClusterClient manager;
+        private final List<String> names;
+        private @Nullable List<ServiceSummary> services;
+        private @Nullable TaskSamples tasks;
+
+        Updated(ClusterClient manager, List<StackStep> steps) {
+            this.manager = manager;
+            this.names = StackPlan.deployed(steps);
+        }
+
+        private List<ServiceSummary> all() {
+            if (services == null) {
+                services =
+                        manager.services().list().stream()
+                                .filter(each -> names.contains(each.name()))
+                                .toList();
+            }
+            return services;
+        }
+
+        ServiceSummary require(String id) {
+            return all().stream()
+                    .filter(each -> each.id().equals(id))
+                    .findFirst()
+                    .orElseGet(() -> manager.services().require(id));
+        }
+
+        Set<String> runningNodes(ServiceSummary service) {
+            if (tasks == null) {
+                tasks = manager.tasks().samples(all(), Map.of());
+            }
+            return nodesOf(tasks.groups(service));
+        }
+    }
+
     private Optional<ImageInspector.Request> findRequest(
-            ImageStep.InspectImages inspection, StackStep step) throws InterruptedException {
+            ImageStep.InspectImages inspection, StackStep step, Updated updated)
+            throws InterruptedException {
         ServiceSpec planned = step.deployed().orElseThrow();
         ServiceSpec spec = withDigest(planned, "");
         boolean volumes = inspection.volumes().contains(spec.name());
@@ -277,14 +338,14 @@ public final class StackRun {
         }
         boolean fromRegistry = ClusterImage.find(spec.image()).isEmpty();
         Set<String> running = Set.of();
-        if (step instanceof ServiceStep.UpdateService update && fromRegistry) {
-            ServiceSummary live = manager().services().require(update.id());
+        if (step instanceof ServiceStep.UpdateService update && (fromRegistry || volumes)) {
+            ServiceSummary live = updated.require(update.id());
             if (volumes
                     ? AnonymousVolumes.areKnown(live.spec(), spec)
                     : images.logins().dependsOnStored(manager(), live, spec)) {
                 return Optional.empty();
             }
-            running = runningNodes(manager(), live);
+            running = fromRegistry ? updated.runningNodes(live) : running;
         }
         if (volumes && pull && fromRegistry && ImageName.pinned(spec.image())) {
             out.say("pulling " + StackSpec.writtenImage(spec) + " for " + spec.name());
@@ -299,7 +360,11 @@ public final class StackRun {
     }
 
     static Set<String> runningNodes(ClusterClient manager, ServiceSummary service) {
-        return manager.tasks().groups(Map.of("service", List.of(service.id()))).stream()
+        return nodesOf(manager.tasks().groups(Map.of("service", List.of(service.id()))));
+    }
+
+    private static Set<String> nodesOf(List<TaskGroup> tasks) {
+        return tasks.stream()
                 .map(TaskGroup::key)
                 .filter(TaskGroup.Key::running)
                 .map(TaskGroup.Key::nodeId)
