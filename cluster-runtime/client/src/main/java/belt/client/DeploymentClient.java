@@ -22,6 +22,25 @@ public final class DeploymentClient {
         this.api = api;
     }
 
+    /// For a command that changes something before it submits or waits.
+    ///
+    /// @throws BeltException.Refused if the managers have to be upgraded first
+    public void requireSupport() {
+        if (!isSupported()) {
+            throw new BeltException.Refused(
+                            ClientProblem.NOT_UNDERSTOOD,
+                            "the managers' beltd is too old for this command")
+                    .withDetail("nothing was changed; upgrade the cluster first")
+                    .withRemedy("belt upgrade");
+        }
+    }
+
+    public boolean isSupported() {
+        return api.getObject(Read.LEADER_FEATURES.target())
+                .texts("Features")
+                .contains(DeploymentRequest.FEATURE);
+    }
+
     /// Can be repeated.
     public void submit(DeploymentRequest request) {
         byte[] body = RecordCodec.of(DeploymentRequest.class).encode(request);

@@ -71,7 +71,7 @@ class DeadWorkerIT {
     }
 
     private void operate() throws InterruptedException {
-        keepingTasks("up", () -> skipsTheDeadWorker("up -y"));
+
         keepingTasks(
                 "doctor",
                 () ->
@@ -91,6 +91,7 @@ class DeadWorkerIT {
                     belt(0, "manager upgrade -y");
                     assertThat(upgraded()).isEqualTo(3);
                 });
+        keepingTasks("up", () -> skipsTheDeadWorker("up -y"));
         step(
                 "deployment",
                 () -> {

@@ -2,6 +2,7 @@ package belt.operations.up;
 
 import belt.core.StopRequest;
 import belt.model.Availability;
+import belt.model.deploy.Expectation;
 import belt.model.preview.Preview;
 import belt.operations.Progress;
 import belt.operations.applications.deploy.Deployment;
@@ -84,7 +85,14 @@ public record UpRunner(
     private void deployStacks(Comparison plan, List<Preview.Reassignment> reassignments)
             throws InterruptedException {
         for (StackPlan stack : plan.stacks()) {
-            deployment.execute(stack, reassignments);
+            // The leader's verdict stands even if this command is killed. It would be premature
+            // while nodes have yet to change.
+            List<String> verified =
+                    plan.stacksFirst() ? List.of() : StackPlan.deployed(stack.steps());
+            deployment.execute(
+                    stack,
+                    reassignments,
+                    Expectation.of(verified, Expectation.Goal.CONVERGED_ON_LIVE_NODES, true));
         }
     }
 

@@ -7,6 +7,7 @@ import belt.cli.command.Opt;
 import belt.cli.command.Spec;
 import belt.cli.output.Result;
 import belt.client.ServiceSummary;
+import belt.operations.access.AccessWiring;
 import belt.operations.access.api.Apis;
 import belt.operations.applications.ApplicationsWiring;
 import belt.operations.applications.service.JobStart;
@@ -73,9 +74,7 @@ final class VolumeBackup implements Command {
                     }
                     JobStart.start(apis.manager().client(), job);
                     try (var _ = call.interrupts().watching("belt logs " + job.name())) {
-                        new ApplicationsWiring(call.invocation())
-                                .convergence()
-                                .awaitRun(job.name());
+                        awaitRun(call, apis, job.name());
                     }
                     BackupHealth.of(
                                     apis.recentManager(),
@@ -89,5 +88,14 @@ final class VolumeBackup implements Command {
                             .result(Result.of("volume", volume.name(), "backed up"), volume.name());
                     call.out().next("belt volume snapshots " + volume.name());
                 });
+    }
+
+    /// A backup has to work before an upgrade, when the leader cannot watch the job yet.
+    private static void awaitRun(Call call, Apis apis, String job) throws InterruptedException {
+        if (apis.recentManager().deployments().isSupported()) {
+            new ApplicationsWiring(call.invocation()).convergence().awaitRun(job);
+        } else {
+            JobStart.await(apis, new AccessWiring(call.invocation()).polling(), job);
+        }
     }
 }

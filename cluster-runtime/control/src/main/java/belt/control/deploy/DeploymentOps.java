@@ -8,6 +8,7 @@ import belt.core.BeltException;
 import belt.core.ByteSize;
 import belt.core.Bytes;
 import belt.core.codec.RecordCodec;
+import belt.model.ClusterRestore;
 import belt.model.Deployment;
 import belt.model.Node;
 import belt.model.NodeState;
@@ -19,6 +20,7 @@ import belt.model.deploy.DeploymentRequest;
 import belt.model.deploy.DeploymentState;
 import belt.model.deploy.DeploymentStep;
 import belt.model.deploy.Failure;
+import belt.model.image.ClusterImage;
 import belt.store.Action;
 import belt.store.ChangeAuthor;
 import belt.store.Proposer;
@@ -38,6 +40,9 @@ public final class DeploymentOps {
 
     /// Every manager holds the requests of unfinished deployments in memory.
     private static final long MAX_STORED_BYTES = 2L * DeploymentRequest.MAX_BYTES;
+
+    /// Their names share an entry of the log with a part.
+    private static final int MAX_IMAGES = 1_500;
 
     private final Store store;
     private final Proposer proposer;
@@ -80,7 +85,11 @@ public final class DeploymentOps {
                         .map(stored -> stored.meta().version())
                         .orElse(0L);
         ResourceChange slice =
-                ResourceChange.put(DeploymentPart.KIND, name, version, new DeploymentPart())
+                ResourceChange.put(
+                                DeploymentPart.KIND,
+                                name,
+                                version,
+                                new DeploymentPart(part == 0 ? images(request) : List.of()))
                         .withSecret(
                                 Bytes.of(
                                         Arrays.copyOfRange(
@@ -102,7 +111,8 @@ public final class DeploymentOps {
                         view.version(),
                         attributed,
                         request.steps().size(),
-                        part + 1);
+                        part + 1,
+                        incarnation(view));
         return List.of(
                 slice,
                 ResourceChange.put(
@@ -115,6 +125,20 @@ public final class DeploymentOps {
                                 0,
                                 DeploymentState.Traces.NONE,
                                 null)));
+    }
+
+    private static List<String> images(DeploymentRequest request) {
+        return request.steps().stream()
+                .flatMap(step -> step.deployed().stream())
+                .flatMap(spec -> spec.container().images())
+                .filter(image -> ClusterImage.find(image).isPresent())
+                .distinct()
+                .limit(MAX_IMAGES)
+                .toList();
+    }
+
+    static String incarnation(View view) {
+        return view.restore().map(ClusterRestore::incarnation).orElse("");
     }
 
     private static void requireSupport(View view, int bytes) {

@@ -70,7 +70,8 @@ final class DeploymentRun {
                             applied,
                             all,
                             late);
-            case QUEUED, VERIFYING, UNDOING -> new Report(Report.Stage.RUNNING, applied, all, null);
+            case QUEUED -> new Report(Report.Stage.QUEUED, false, all, null);
+            case VERIFYING, UNDOING -> new Report(Report.Stage.RUNNING, applied, all, null);
             case SUCCEEDED -> new Report(Report.Stage.SUCCEEDED, true, all, null);
             case FAILED -> new Report(Report.Stage.FAILED, applied, all, state.failure());
         };
@@ -177,6 +178,19 @@ final class DeploymentRun {
 
     private boolean proceed(StateWriter writer) throws InterruptedException {
         DeploymentState state = writer.state();
+        if (!context.store()
+                .read(DeploymentOps::incarnation)
+                .equals(state.header().incarnation())) {
+            // The original cluster has continued it, and may still be running.
+            var restored =
+                    new Failure(
+                            Failure.Kind.CANCELED,
+                            "the cluster was restored from a backup that was taken during this deployment");
+            writer.store(
+                    state.failing(restored).in(DeploymentState.Phase.FAILED),
+                    context.store().read(this::removingParts));
+            return true;
+        }
         if (request == null) {
             request =
                     new DeploymentOps(context.store(), context.log())
@@ -322,6 +336,10 @@ final class DeploymentRun {
                                         .isPresent());
     }
 
+    private List<Action> removingParts(View view) {
+        return Deployments.removingParts(view, part -> part.name().startsWith(id + "."));
+    }
+
     /// Also deletes the request with its secrets.
     private void end(StateWriter writer, @Nullable Failure failure) {
         DeploymentState state = writer.state();
@@ -332,11 +350,7 @@ final class DeploymentRun {
                         : state.failing(failure).in(DeploymentState.Phase.FAILED),
                 context.store()
                         .read(view -> {
-                            var actions =
-                                    new ArrayList<>(
-                                            Deployments.removingParts(
-                                                    view,
-                                                    part -> part.name().startsWith(id + ".")));
+                            var actions = new ArrayList<>(removingParts(view));
                             if (failure != null && spoilsRelease(state, failure)) {
                                 var releases = new Releases(view, header.stack());
                                 actions.addAll(
@@ -354,7 +368,7 @@ final class DeploymentRun {
                 failure == null ? "succeeded" : "failed: " + failure.message());
     }
 
-    /// A deployment that never got its turn has changed nothing, and one whose services are removed afterward has not failed.
+    /// A deployment that never got its turn has changed nothing, and one whose services are rolled back or removed afterward has not failed.
     private static boolean spoilsRelease(DeploymentState state, Failure failure) {
         DeploymentRequest.Kind kind = state.header().kind();
         return (kind == DeploymentRequest.Kind.DEPLOYMENT
@@ -362,7 +376,8 @@ final class DeploymentRun {
                 && !state.header().stack().isEmpty()
                 && switch (failure.kind()) {
                     case OUTDATED, MIGRATING -> false;
-                    case CONCURRENT, CANCELED -> state.next() > 0;
+                    case CANCELED -> state.next() > 0;
+                    case CONCURRENT -> state.next() > 0 && state.next() < state.header().steps();
                     case NOT_FOUND -> state.next() < state.header().steps();
                     default -> true;
                 };

@@ -96,7 +96,16 @@ record Steps(
         Proposer log = writer.advancing();
         switch (step) {
             case CreateService(var spec) -> objects.create(log, spec);
-            case UpdateService(var id, var spec) -> objects.update(log, id, spec);
+            case UpdateService(var id, var spec) -> {
+                // Somebody may have started it since the deployment began.
+                if (request.migrations().contains(spec.name())
+                        && read(view -> view.service(id).filter(job -> JobRun.isRunning(view, job)))
+                                .isPresent()) {
+                    patience.requireTime(spec.name() + " has completed");
+                    return false;
+                }
+                objects.update(log, id, spec);
+            }
             case RemoveService(var id) ->
                     ifPresent(read(view -> view.service(id)), _ -> objects.removeService(log, id));
             case ReleasePorts(var id, var ports) ->

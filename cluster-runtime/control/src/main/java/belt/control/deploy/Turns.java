@@ -17,7 +17,7 @@ record Turns(View view, String id, DeploymentState state, DeploymentRequest requ
     /// @param timeout ends the wait if it lasts too long
     record Obstacle(String note, Failure timeout) {}
 
-    /// The other deployments of the stack that are waiting for their turn or have it.
+    /// The other deployments of the stack that are waiting for their turn or have it. A rollback or removal also ends a verification.
     private List<TypedResource<DeploymentState>> rivals() {
         return request.kind() == DeploymentRequest.Kind.OTHER
                 ? List.of()
@@ -27,16 +27,18 @@ record Turns(View view, String id, DeploymentState state, DeploymentRequest requ
                                 !other.name().equals(id)
                                         && other.value().header().stack().equals(request.stack()))
                         .filter(other ->
-                                other.value().hasTurn()
-                                        || (other.value().phase() == DeploymentState.Phase.QUEUED
-                                                && other.value().header().kind()
-                                                        != DeploymentRequest.Kind.OTHER))
+                                !other.value().hasEnded()
+                                        && other.value().header().kind()
+                                                != DeploymentRequest.Kind.OTHER)
+                        .filter(other ->
+                                takesOver()
+                                        || other.value().phase() != DeploymentState.Phase.VERIFYING)
                         .toList();
     }
 
     private boolean precedes(TypedResource<DeploymentState> other) {
         long order = other.value().header().order();
-        return other.value().hasTurn()
+        return other.value().phase() != DeploymentState.Phase.QUEUED
                 || order < state.header().order()
                 || (order == state.header().order() && other.name().compareTo(id) < 0);
     }

@@ -5,6 +5,7 @@ import belt.model.ImageStatus;
 import belt.model.ImageSummary;
 import belt.model.Service;
 import belt.model.ServiceSpec;
+import belt.model.deploy.DeploymentPart;
 import belt.model.image.ClusterImage;
 import belt.model.state.StackReleases;
 import belt.store.View;
@@ -47,6 +48,9 @@ final class ImageCatalog {
                 .map(StackReleases.KIND::decode)
                 .flatMap(StackReleases::specs)
                 .forEach(spec -> use(view, spec));
+        view.resources(DeploymentPart.KIND).stream()
+                .flatMap(part -> DeploymentPart.KIND.decode(part).images().stream())
+                .forEach(reference -> useImage("a deployment", reference));
     }
 
     private void add(ImageSummary image, boolean believed) {
@@ -70,16 +74,15 @@ final class ImageCatalog {
             BindVolumes.withoutUsedSeeds(view, spec)
                     .container()
                     .images()
-                    .forEach(reference -> useImage(spec, reference));
+                    .forEach(reference -> useImage(spec.name(), reference));
         }
     }
 
-    private void useImage(ServiceSpec spec, String reference) {
+    private void useImage(String user, String reference) {
         references.add(reference);
         ClusterImage.find(reference)
                 .flatMap(this::findDigest)
-                .ifPresent(digest ->
-                        users.computeIfAbsent(digest, _ -> new TreeSet<>()).add(spec.name()));
+                .ifPresent(digest -> users.computeIfAbsent(digest, _ -> new TreeSet<>()).add(user));
     }
 
     Optional<ImageSummary> find(ClusterImage image) {

@@ -7,6 +7,7 @@ import belt.control.Specs;
 import belt.core.Bytes;
 import belt.core.StackLabel;
 import belt.model.AdoptionRequest;
+import belt.model.ClusterRestore;
 import belt.model.FileKind;
 import belt.model.FileReference;
 import belt.model.FileSpec;
@@ -39,6 +40,7 @@ import belt.model.deploy.Failure;
 import belt.model.state.OpenAdoption;
 import belt.model.state.StackReleases;
 import belt.pki.ClusterCa;
+import belt.store.Action;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -379,6 +381,40 @@ class DeploymentsTest {
         assertThat(shop.find("migrate")).isPresent();
         assertThat(shop.find("web")).isEmpty();
         assertThat(shop.ops().cancel(id, "bob")).isFalse();
+    }
+
+    @Test
+    void aRestoredClusterDoesNotContinue() {
+        String id = startMigration();
+
+        shop.cluster.propose(
+                new Action.PutResource(
+                        ClusterRestore.KIND.encode(
+                                ClusterRestore.NAME, ClusterRestore.of(List.of(), true)),
+                        0));
+        shop.completesJobs = true;
+
+        assertThat(shop.finish(id).failure())
+                .extracting(Failure::kind)
+                .isEqualTo(Failure.Kind.CANCELED);
+        assertThat(shop.find("web")).isEmpty();
+    }
+
+    @Test
+    void aRollbackEndsTheVerificationOfWhatItReverts() {
+        String id = deploy(shop, Kind.DEPLOYMENT, creation("app:1", 1), "web");
+        while (shop.state(id).phase() != DeploymentState.Phase.VERIFYING) {
+            assertThat(shop.state(id).hasEnded()).isFalse();
+            shop.pass(Duration.ofMillis(100));
+        }
+
+        String rollback =
+                deploy(shop, Kind.ROLLBACK, List.of(update(shop, service("web", "app:0", 1))));
+
+        assertThat(shop.finish(rollback).failure()).isNull();
+        assertThat(shop.finish(id).failure())
+                .extracting(Failure::kind)
+                .isEqualTo(Failure.Kind.CONCURRENT);
     }
 
     @Test

@@ -36,6 +36,7 @@ public record DeploymentState(
     /// @param order the store's version at submission
     /// @param attributed whether the history shows its changes as one entry
     /// @param parts the number of its {@link DeploymentPart}s
+    /// @param incarnation that of the cluster at submission; empty if it was never restored from a backup
     public record Header(
             String stack,
             DeploymentRequest.Kind kind,
@@ -44,7 +45,8 @@ public record DeploymentState(
             long order,
             boolean attributed,
             int steps,
-            int parts) {}
+            int parts,
+            String incarnation) {}
 
     /// What the steps have done that cannot be derived from the store.
     ///
@@ -66,12 +68,6 @@ public record DeploymentState(
 
     public boolean hasEnded() {
         return phase == Phase.SUCCEEDED || phase == Phase.FAILED;
-    }
-
-    /// Whether it is changing its stack, so that no other deployment may begin.
-    public boolean hasTurn() {
-        return header.kind() != DeploymentRequest.Kind.OTHER
-                && (phase == Phase.APPLYING || phase == Phase.UNDOING);
     }
 
     public DeploymentState in(Phase other) {

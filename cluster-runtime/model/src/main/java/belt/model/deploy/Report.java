@@ -11,6 +11,8 @@ import org.jspecify.annotations.Nullable;
 public record Report(Stage stage, boolean applied, List<Line> lines, @Nullable Failure failure) {
     public enum Stage {
         RUNNING,
+        /// The deployment waits for its turn.
+        QUEUED,
         /// A job is still running after the time limit. The deployment continues when it has completed.
         OVERDUE,
         SUCCEEDED,

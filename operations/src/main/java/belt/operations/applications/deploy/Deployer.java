@@ -114,6 +114,9 @@ public final class Deployer {
                 new VolumeEdits(apis).check(plan);
             }
             if (!nodes.change()) {
+                if (all.changes()) {
+                    manager.deployments().requireSupport();
+                }
                 ResticCheck.require(manager, defined);
                 PortsInUse.check(manager, all);
                 builds.check(all.builds());

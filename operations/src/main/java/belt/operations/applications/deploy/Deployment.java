@@ -110,9 +110,18 @@ public final class Deployment {
     /// Submits a plan, and waits until its changes are made.
     public void execute(StackPlan plan, List<Preview.Reassignment> reassignments)
             throws InterruptedException {
+        execute(plan, reassignments, List.of());
+    }
+
+    /// @param verification the leader waits for it after this call has returned
+    public void execute(
+            StackPlan plan,
+            List<Preview.Reassignment> reassignments,
+            List<Expectation> verification)
+            throws InterruptedException {
         for (int attempt = 1; ; attempt++) {
             try {
-                Optional<Submission> submission = submit(plan, reassignments, List.of());
+                Optional<Submission> submission = submit(plan, reassignments, verification);
                 if (submission.isPresent()) {
                     submission.get().awaitChanges();
                 }

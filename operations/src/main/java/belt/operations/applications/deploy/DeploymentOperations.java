@@ -33,8 +33,7 @@ public record DeploymentOperations(
                     apis.recentManager().deployments().submit(request);
                     return true;
                 });
-        return new Submission(
-                request.id(), request.verification(), convergence.reports().get(), out);
+        return new Submission(request, this);
     }
 
     @Override

@@ -1,32 +1,44 @@
 package belt.operations.applications.deploy;
 
 import belt.core.BeltException;
+import belt.core.CoreProblem;
+import belt.model.deploy.DeploymentRequest;
 import belt.model.deploy.DeploymentState;
 import belt.model.deploy.Expectation;
+import belt.model.deploy.Failure;
 import belt.model.deploy.Report;
 import belt.operations.Progress;
+import belt.operations.applications.project.OneOff;
 import belt.operations.applications.service.Convergence;
 import belt.operations.applications.service.LeaderReports;
-import belt.operations.workspace.invocation.Reporter;
 import java.util.List;
+import java.util.Objects;
 
 /// A deployment that the leader has stored. It continues whatever becomes of this command. Not thread-safe.
 public final class Submission {
     private final String id;
     private final List<Expectation> verification;
     private final LeaderReports reports;
-    private final Reporter out;
+    private final DeploymentOperations leader;
+
+    /// Whether it ends with a one-off container, which must not start after its command has ended.
+    private final boolean attended;
+
     private Work whenApplied = () -> {};
 
     interface Work {
         void run() throws InterruptedException;
     }
 
-    Submission(String id, List<Expectation> verification, LeaderReports reports, Reporter out) {
-        this.id = id;
-        this.verification = verification;
-        this.reports = reports;
-        this.out = out;
+    Submission(DeploymentRequest request, DeploymentOperations leader) {
+        this.id = request.id();
+        this.verification = request.verification();
+        this.reports = leader.convergence().reports().get();
+        this.leader = leader;
+        this.attended =
+                request.steps().stream()
+                        .flatMap(step -> step.deployed().stream())
+                        .anyMatch(OneOff::isOne);
     }
 
     void whenApplied(Work work) {
@@ -41,6 +53,12 @@ public final class Submission {
     /// Waits until all its changes are made.
     public void awaitChanges() throws InterruptedException {
         Report report = follow(!verification.isEmpty(), Progress.NONE);
+        if (attended && report.stage() == Report.Stage.OVERDUE) {
+            cancel();
+            Failure late = Objects.requireNonNull(report.failure());
+            throw new BeltException.StillRunning(CoreProblem.DEADLINE, late.message())
+                    .withDetail("the one-off container was not started");
+        }
         if (!report.applied() || verification.isEmpty()) {
             reports.requireSuccess(report);
         }
@@ -63,6 +81,14 @@ public final class Submission {
         due.run();
     }
 
+    private void cancel() throws InterruptedException {
+        try {
+            leader.apis().recentManager().deployments().cancel(id);
+        } catch (BeltException e) {
+            leader.out().warn("the one-off container may still start: " + e.getMessage());
+        }
+    }
+
     private Report follow(boolean untilApplied, Progress progress) throws InterruptedException {
         try {
             return reports.follow(
@@ -72,9 +98,20 @@ public final class Submission {
                                     || (untilApplied && report.applied()),
                     progress);
         } catch (InterruptedException e) {
-            out.warn(
-                    "the deployment continues in the cluster; to stop it, run belt op cancel "
-                            + operation());
+            if (attended) {
+                cancel();
+            } else {
+                String condition =
+                        reports.latest().stage() == Report.Stage.QUEUED
+                                ? ", unless its stack changes before its turn"
+                                : "";
+                leader.out()
+                        .warn(
+                                "the deployment continues in the cluster"
+                                        + condition
+                                        + "; to stop it, run belt op cancel "
+                                        + operation());
+            }
             throw e;
         } catch (BeltException.Unreachable | BeltException.StillRunning e) {
             throw e.withDetail("the deployment continues as soon as the cluster has a leader")

@@ -158,6 +158,7 @@ public record ProjectLifecycle(Apis apis, Polling polling, Convergence convergen
             UnaryOperator<ServiceSpec> change,
             Consumer<ServiceSummary> done)
             throws InterruptedException {
+        apis.recentManager().deployments().requireSupport();
         for (List<ServiceSummary> group : groups(services, graph)) {
             for (ServiceSummary service : group) {
                 awaitDependencies(service.name(), graph);

@@ -118,6 +118,10 @@ public final class LeaderReports {
         }
     }
 
+    public Report latest() {
+        return latest;
+    }
+
     /// @throws BeltException the failure of a report
     public void requireSuccess(Report report) throws InterruptedException {
         Failure failure = report.failure();
