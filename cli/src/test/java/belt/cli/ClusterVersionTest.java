@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import belt.daemon.testkit.Await;
 import belt.model.state.GroupStatus;
-import belt.model.state.OperationRecord;
 import belt.operations.machines.machine.StoredGroups;
 import java.time.Duration;
 import java.time.Instant;
@@ -28,7 +27,7 @@ class ClusterVersionTest {
             long before = version(cluster);
 
             cluster.belt("node drain worker1");
-            assertThat(cluster.api().resources().list(OperationRecord.KIND))
+            assertThat(cluster.api().drains().list())
                     .anyMatch(each -> each.value().command().contains("drain"));
             assertThat(version(cluster)).as("after the drain").isEqualTo(before);
 

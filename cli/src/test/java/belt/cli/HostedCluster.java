@@ -39,7 +39,7 @@ final class HostedCluster implements AutoCloseable {
 
     /// What belt notes on a node while it works on it.
     private static final String[] MARKS = {
-        "belt.upgrading", "belt.evacuated", "belt.restarting", "belt.replaces", "belt.replaced-by"
+        "belt.upgrading", "belt.restarting", "belt.replaces", "belt.replaced-by"
     };
 
     private final Path folder;
@@ -270,6 +270,11 @@ final class HostedCluster implements AutoCloseable {
     /// Nothing is left of any change: it is the cluster of the beginning, whichever machines it has.
     void assertWhole() {
         assertThat(openOperations()).isEmpty();
+        await(
+                "the end of all drains",
+                () ->
+                        api().drains().list().stream()
+                                .noneMatch(each -> each.value().state().isOpen()));
         List<NodeSummary> nodes = nodes();
         assertThat(nodes).hasSize(5).filteredOn(NodeSummary::manager).hasSize(3);
         for (NodeSummary node : nodes) {

@@ -33,6 +33,21 @@ enum Interruption {
     ///
     /// @return the words that continue
     String cut(HostedCluster cluster, String line, Change at) {
+        Ended ended =
+                interrupt(
+                        cluster,
+                        line,
+                        at,
+                        () ->
+                                cluster.await(
+                                        "its record", () -> !cluster.openOperations().isEmpty()));
+        return this == KILL ? attach(cluster) : printed(ended.exit(), ended.err());
+    }
+
+    record Ended(int exit, String err) {}
+
+    /// The same for a command that leaves no record to continue.
+    Ended interrupt(HostedCluster cluster, String line, Change at, Runnable beforeKill) {
         BeltRun run = cluster.operator();
         var interrupts = new CompletableFuture<Interrupts>();
         run.tree = new Tree(List.of(new Tapped(run.tree, interrupts)));
@@ -46,8 +61,7 @@ enum Interruption {
                         at,
                         () -> {
                             if (this == KILL) {
-                                cluster.await(
-                                        "its record", () -> !cluster.openOperations().isEmpty());
+                                beforeKill.run();
                                 cluster.gate().shut();
                             }
                             Signal.ctrlC(interrupts.join()); // after KILL, only to end its threads
@@ -56,7 +70,7 @@ enum Interruption {
         int exit = run.run(HostedCluster.words(line));
         assertThat(reached).as("%s in %s%n%s", at, cluster.gate().changes(), run.err).isCompleted();
         cluster.gate().reset();
-        return this == KILL ? attach(cluster) : printed(exit, run.err);
+        return new Ended(exit, run.err);
     }
 
     private static String printed(int exit, String err) {
@@ -71,7 +85,7 @@ enum Interruption {
                 cluster.belt("op ls -o 'template={{state}} {{id}}'")
                         .out
                         .lines()
-                        .filter(each -> !each.matches("(done|failed) .*"))
+                        .filter(each -> !each.matches("(done|failed) .*|.* drain/.*"))
                         .toList();
         assertThat(open).singleElement().asString().startsWith("interrupted ");
         return "op attach " + open.getFirst().substring("interrupted ".length());

@@ -21,15 +21,17 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(SharedCluster.Resolver.class)
 @Tag("slow")
 class OpCommandsTest {
-    private static final Change FIRST_UPDATE = new Change("POST /nodes/ID/update", 1);
+    private static final Change FIRST_DRAIN = new Change("POST /belt/v1/drains", 1);
 
     @Test
     void cancellingWhatNobodyWorksOnLetsTasksComeBack(SharedCluster shared) throws Throwable {
         shared.use(cluster -> {
             String worker = cluster.workers().getFirst();
-            KILL.cut(cluster, "node upgrade --reboot " + worker, FIRST_UPDATE);
-            assertThat(cluster.node(worker).availability()).isEqualTo(Availability.DRAIN);
-            assertThat(cluster.belt("node ls").err).contains(worker + " is drained for an upgrade");
+            KILL.cut(cluster, "node upgrade --reboot " + worker, FIRST_DRAIN);
+            cluster.await(
+                    "the drain", () -> cluster.node(worker).availability() == Availability.DRAIN);
+            assertThat(cluster.belt("node ls").err)
+                    .contains(worker + " is drained for an unfinished operation");
 
             assertThat(cluster.belt("op cancel " + open(cluster)).err)
                     .contains(worker + " accepts tasks again");
@@ -91,7 +93,7 @@ class OpCommandsTest {
             List<Integer> boots = workers.stream().map(Host::boots).toList();
             cluster.gate()
                     .at(
-                            FIRST_UPDATE,
+                            FIRST_DRAIN,
                             () -> {
                                 cluster.await(
                                         "its record", () -> !cluster.openOperations().isEmpty());
@@ -124,7 +126,7 @@ class OpCommandsTest {
             var followed = new CompletableFuture<Integer>();
             cluster.gate()
                     .at(
-                            FIRST_UPDATE,
+                            FIRST_DRAIN,
                             () -> {
                                 cluster.await(
                                         "its record", () -> !cluster.openOperations().isEmpty());

@@ -158,7 +158,8 @@ public final class Summaries {
                             Words.lower(role),
                             Words.lower(availability),
                             Words.lower(state),
-                            standing == null ? "" : Words.lower(standing.reachability())));
+                            standing == null ? "" : Words.lower(standing.reachability())),
+                    null);
         }
     }
 }

@@ -1,8 +1,11 @@
 package belt.cli.fake;
 
+import belt.core.codec.RecordCodec;
 import belt.core.json.JsonObject;
 import belt.model.ContainerFeatures;
 import belt.model.MinimumVersion;
+import belt.model.drain.Drain;
+import belt.model.drain.DrainRequest;
 import belt.model.state.OperationRecord;
 import belt.pki.OperatorCa;
 import com.sun.net.httpserver.HttpExchange;
@@ -56,6 +59,7 @@ public final class CannedApi implements AutoCloseable {
             """;
 
     private volatile CannedReleases releases = new CannedReleases();
+    private volatile String lastDrain = "[]";
     private final List<HttpsServer> servers = new ArrayList<>();
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     private final List<String> changes = new ArrayList<>();
@@ -354,8 +358,17 @@ public final class CannedApi implements AutoCloseable {
                     releases.respond(method, path, exchange.getRequestBody().readAllBytes()));
             return;
         }
-        exchange.getRequestBody().readAllBytes();
-        if (path.startsWith("/belt/v1/mirror")) { // commands then use the local directory alone
+        byte[] body = exchange.getRequestBody().readAllBytes();
+        if (path.equals("/belt/v1/drains")) {
+            lastDrain = finishedDrain(body);
+        }
+        if (method.equals("GET") && path.equals("/belt/v1/resources/drain")) {
+            reply(
+                    exchange,
+                    200,
+                    "prefix=".equals(exchange.getRequestURI().getQuery()) ? "[]" : lastDrain);
+        } else if (path.startsWith(
+                "/belt/v1/mirror")) { // commands then use the local directory alone
             reply(exchange, 404, "{\"message\":\"page not found\"}");
         } else if (path.equals("/belt/v1/preview")) {
             reply(exchange, 200, "{}");
@@ -405,6 +418,35 @@ public final class CannedApi implements AutoCloseable {
         } else {
             reply(exchange, 404, "{\"message\":\"no such thing: " + path + "\"}");
         }
+    }
+
+    /// The list of resources in which a requested drain has succeeded.
+    private static String finishedDrain(byte[] body) throws IOException {
+        DrainRequest request =
+                RecordCodec.of(DrainRequest.class)
+                        .decode(Base64.getDecoder().decode(JsonObject.parse(body).text("Payload")));
+        var drain =
+                new Drain(
+                        request.purpose(),
+                        "",
+                        "",
+                        request.timeout(),
+                        List.of(),
+                        Drain.State.DONE,
+                        Instant.EPOCH,
+                        request.nodes().stream()
+                                .map(id -> Drain.Member.of(id, id.value()).at(Drain.Stage.EMPTY))
+                                .toList(),
+                        "",
+                        List.of(),
+                        List.of());
+        return """
+        [{"Name":"%s","Version":1,"CreatedAt":"2026-05-04T10:00:00Z","UpdatedAt":"2026-05-04T10:00:00Z","Payload":"%s"}]\
+        """
+                .formatted(
+                        request.name(),
+                        Base64.getEncoder()
+                                .encodeToString(RecordCodec.of(Drain.class).encode(drain)));
     }
 
     /// The head comes before the request's body.

@@ -192,6 +192,10 @@ public final class ClusterClient implements AutoCloseable {
         return new HealthClient(api);
     }
 
+    public DrainClient drains() {
+        return new DrainClient(api);
+    }
+
     public NodeClient nodes() {
         return new NodeClient(api);
     }

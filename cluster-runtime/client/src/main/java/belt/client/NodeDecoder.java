@@ -1,6 +1,7 @@
 package belt.client;
 
 import belt.core.json.JsonObject;
+import belt.model.Availability;
 import belt.model.EngineDescription;
 import belt.model.Membership;
 import belt.model.MinimumVersion;
@@ -64,7 +65,10 @@ final class NodeDecoder {
                                 ? node.text("Spec", "Availability")
                                 : sameSpec.availabilityText(),
                         state,
-                        reachability));
+                        reachability),
+                node.has("BeltDrainedFrom")
+                        ? ApiValues.constant(node.text("BeltDrainedFrom"), Availability.DRAIN)
+                        : null);
     }
 
     private static NodeDescription description(

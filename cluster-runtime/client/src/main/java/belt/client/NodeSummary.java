@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
 /// @param version of the object, for updates
 /// @param description the part that the API reports
 /// @param standing null unless it is a manager
+/// @param drainedFrom the availability that an unfinished drain restores if it fails or is released; null if there is none
 public record NodeSummary(
         String id,
         long version,
@@ -33,7 +34,8 @@ public record NodeSummary(
         NodeStatus status,
         Membership membership,
         @Nullable Standing standing,
-        Reported reported) {
+        Reported reported,
+        @Nullable Availability drainedFrom) {
     /// A manager's status among the managers.
     public record Standing(boolean leader, Reachability reachability) {}
 
@@ -61,6 +63,21 @@ public record NodeSummary(
 
     public NodeOperations operations() {
         return spec.operations();
+    }
+
+    /// Whether an unfinished drain may still restore its availability.
+    public boolean isInDrain() {
+        return drainedFrom != null;
+    }
+
+    /// The availability that it has when its maintenance is over.
+    public Availability availabilityAfterDrain() {
+        return drainedFrom == null ? availability() : drainedFrom;
+    }
+
+    /// Whether it is being upgraded, drained, restarted or replaced.
+    public boolean isInterrupted() {
+        return isInDrain() || operations().interruptsNode();
     }
 
     public NodeState state() {
@@ -179,6 +196,7 @@ public record NodeSummary(
                 status,
                 membership,
                 new Standing(false, Reachability.UNREACHABLE),
-                reported);
+                reported,
+                drainedFrom);
     }
 }

@@ -4,6 +4,7 @@ import belt.control.allocator.IngressNetwork;
 import belt.control.ca.RootRotationReconciler;
 import belt.control.constraint.ConstraintEnforcer;
 import belt.control.constraint.VolumeMoves;
+import belt.control.drain.Drains;
 import belt.control.loop.ControlLoop;
 import belt.control.loop.LoopDriver;
 import belt.control.loop.LoopThread;
@@ -92,6 +93,7 @@ public final class ControlLoops implements AutoCloseable {
                         clock,
                         outbox -> new Reaper(outbox, clock, TaskCapacity.ofThisHeap())),
                 driver(store, proposer, clock, outbox -> new ConstraintEnforcer(outbox, clock)),
+                driver(store, proposer, clock, outbox -> new Drains(outbox, clock)),
                 driver(store, proposer, clock, outbox -> new JobSchedules(outbox, clock)),
                 driver(store, proposer, clock, outbox -> new VolumeMoves(outbox, clock)),
                 driver(store, proposer, clock, outbox -> new VolumeRecoveries(outbox, clock)),

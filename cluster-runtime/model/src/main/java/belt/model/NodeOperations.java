@@ -7,7 +7,6 @@ import org.jspecify.annotations.Nullable;
 /// in progress.
 ///
 /// @param upgrade the command that continues the upgrade for which a manager is demoted
-/// @param evacuated the availability to restore after a temporary drain
 /// @param restart identifies a restart of beltd, during which the leader waits longer for heartbeats
 /// @param successor the name of the node that is replacing this one; set before that node joins
 /// @param predecessor the name of the node that this one is replacing, until that node has left
@@ -15,14 +14,13 @@ import org.jspecify.annotations.Nullable;
 /// @param retirement why the autoscaler is removing the node
 public record NodeOperations(
         @Nullable String upgrade,
-        @Nullable Availability evacuated,
         @Nullable String restart,
         @Nullable String successor,
         @Nullable String predecessor,
         List<String> replaced,
         @Nullable Retirement retirement) {
     public static final NodeOperations NONE =
-            new NodeOperations(null, null, null, null, null, List.of(), null);
+            new NodeOperations(null, null, null, null, List.of(), null);
 
     public enum Retirement {
         DEAD,
@@ -33,9 +31,9 @@ public record NodeOperations(
         replaced = List.copyOf(replaced);
     }
 
-    /// Whether the node is being upgraded, evacuated, restarted or replaced.
+    /// Whether the node is being upgraded, restarted or replaced.
     public boolean interruptsNode() {
-        return upgrade != null || evacuated != null || restart != null || successor != null;
+        return upgrade != null || restart != null || successor != null;
     }
 
     /// The part that passes to another machine that takes the node's place.
@@ -44,37 +42,26 @@ public record NodeOperations(
     }
 
     public NodeOperations withUpgrade(@Nullable String other) {
-        return new NodeOperations(
-                other, evacuated, restart, successor, predecessor, replaced, retirement);
-    }
-
-    public NodeOperations withEvacuated(@Nullable Availability other) {
-        return new NodeOperations(
-                upgrade, other, restart, successor, predecessor, replaced, retirement);
+        return new NodeOperations(other, restart, successor, predecessor, replaced, retirement);
     }
 
     public NodeOperations withRestart(@Nullable String other) {
-        return new NodeOperations(
-                upgrade, evacuated, other, successor, predecessor, replaced, retirement);
+        return new NodeOperations(upgrade, other, successor, predecessor, replaced, retirement);
     }
 
     public NodeOperations withSuccessor(@Nullable String other) {
-        return new NodeOperations(
-                upgrade, evacuated, restart, other, predecessor, replaced, retirement);
+        return new NodeOperations(upgrade, restart, other, predecessor, replaced, retirement);
     }
 
     public NodeOperations withPredecessor(@Nullable String other) {
-        return new NodeOperations(
-                upgrade, evacuated, restart, successor, other, replaced, retirement);
+        return new NodeOperations(upgrade, restart, successor, other, replaced, retirement);
     }
 
     public NodeOperations withReplaced(List<String> other) {
-        return new NodeOperations(
-                upgrade, evacuated, restart, successor, predecessor, other, retirement);
+        return new NodeOperations(upgrade, restart, successor, predecessor, other, retirement);
     }
 
     public NodeOperations withRetirement(@Nullable Retirement other) {
-        return new NodeOperations(
-                upgrade, evacuated, restart, successor, predecessor, replaced, other);
+        return new NodeOperations(upgrade, restart, successor, predecessor, replaced, other);
     }
 }

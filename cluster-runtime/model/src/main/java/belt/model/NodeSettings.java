@@ -12,8 +12,11 @@ import org.jspecify.annotations.Nullable;
 /// A node's operations, applied engine options and labels. They are encoded as labels, like {@link ServiceSettings}, so an upgrade can
 /// record its progress on managers of the previous release. This class is the only place that knows the encoding.
 public final class NodeSettings implements MapEncoded {
+    /// In it, the CLI of 0.4.0 and earlier kept a node's former availability while it drained the node.
+    public static final String OBSOLETE_DRAIN_LABEL = "belt.evacuated";
+
     private static final String UPGRADING = "belt.upgrading";
-    private static final String EVACUATED = "belt.evacuated";
+
     private static final String RESTARTING = "belt.restarting";
     private static final String REPLACED_BY = "belt.replaced-by";
     private static final String REPLACES = "belt.replaces";
@@ -24,14 +27,13 @@ public final class NodeSettings implements MapEncoded {
     private final Map<String, String> labels;
     private final NodeOperations operations;
 
-    /// Accepts any labels. An availability that this version does not know leaves an evacuated node drained.
+    /// Accepts any labels.
     public NodeSettings(Map<String, String> labels) {
         this.labels = Map.copyOf(labels);
         String replaced = labels.getOrDefault(REPLACED, "");
         operations =
                 new NodeOperations(
                         labels.get(UPGRADING),
-                        constant(labels.get(EVACUATED), Availability.DRAIN),
                         labels.get(RESTARTING),
                         labels.get(REPLACED_BY),
                         labels.get(REPLACES),
@@ -69,7 +71,7 @@ public final class NodeSettings implements MapEncoded {
     private static Map<String, @Nullable String> encode(NodeOperations state) {
         Map<String, @Nullable String> encoded = new HashMap<>();
         encoded.put(UPGRADING, state.upgrade());
-        encoded.put(EVACUATED, word(state.evacuated()));
+
         encoded.put(RESTARTING, state.restart());
         encoded.put(REPLACED_BY, state.successor());
         encoded.put(REPLACES, state.predecessor());

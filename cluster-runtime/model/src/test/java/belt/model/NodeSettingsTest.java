@@ -14,8 +14,6 @@ class NodeSettingsTest {
                     "a",
                     "belt.upgrading",
                     "belt upgrade",
-                    "belt.evacuated",
-                    "pause",
                     "belt.restarting",
                     "r1",
                     "belt.replaced-by",
@@ -31,7 +29,6 @@ class NodeSettingsTest {
     private static final NodeOperations OPERATIONS =
             new NodeOperations(
                     "belt upgrade",
-                    Availability.PAUSE,
                     "r1",
                     "node4",
                     "node2",
@@ -59,11 +56,11 @@ class NodeSettingsTest {
     }
 
     @Test
-    void anUnknownAvailabilityKeepsTheNodeDrainedAndSurvivesOtherOperations() {
-        var settings = new NodeSettings(Map.of("belt.evacuated", "standby"));
-        assertThat(settings.operations().evacuated()).isEqualTo(Availability.DRAIN);
+    void anUnknownValueSurvivesOtherOperations() {
+        var settings = new NodeSettings(Map.of("belt.retiring", "surplus"));
+        assertThat(settings.operations().retirement()).isEqualTo(NodeOperations.Retirement.IDLE);
         assertThat(settings.withOperations(settings.operations().withRestart("r1")).toMap())
-                .containsEntry("belt.evacuated", "standby");
+                .containsEntry("belt.retiring", "surplus");
     }
 
     @Test

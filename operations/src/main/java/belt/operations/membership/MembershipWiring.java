@@ -23,8 +23,8 @@ import belt.operations.membership.join.JoinUserData;
 import belt.operations.membership.join.Joiner;
 import belt.operations.membership.join.SiteSurvey;
 import belt.operations.membership.member.Departure;
-import belt.operations.membership.member.DrainWaiter;
-import belt.operations.membership.member.Evacuation;
+import belt.operations.membership.member.DrainOperations;
+import belt.operations.membership.member.Drainer;
 import belt.operations.membership.member.ExpiredNodes;
 import belt.operations.membership.member.MemberRemoval;
 import belt.operations.membership.member.NodeChanges;
@@ -169,32 +169,17 @@ public final class MembershipWiring {
         return new NodeChanges(access.apis(), machines.managerRules(), access.polling());
     }
 
-    public Evacuation evacuation() {
-        return new Evacuation(
+    public Drainer drainer() {
+        return new Drainer(
                 access.apis(),
                 access.dnsWithdrawer(),
-                nodeChanges(),
-                new DrainWaiter(
-                        access.apis(),
-                        context.environment().clock(),
-                        context.out(),
-                        context.interrupts(),
-                        context.limits().timeout()),
-                new ApplicationsWiring(context).claimReassigner(),
                 access.polling(),
-                context.prompt(),
-                context.out());
+                context.out(),
+                context.limits().timeout());
     }
 
     public Departure departure() {
-        return new Departure(
-                access.apis(),
-                access.dnsWithdrawer(),
-                nodeChanges(),
-                access.polling(),
-                context.environment().clock(),
-                context.out(),
-                context.limits().timeout());
+        return new Departure(drainer(), access.dnsWithdrawer(), nodeChanges());
     }
 
     public MemberRemoval memberRemoval(Progress progress, List<NodeSummary> nodes) {
@@ -231,7 +216,8 @@ public final class MembershipWiring {
                 nodeChanges(),
                 joiner(),
                 machines.provisioning(Progress.NONE),
-                evacuation(),
+                drainer(),
+                new ApplicationsWiring(context).claimReassigner(),
                 new DataWiring(context).mover(() -> new StageProgress(progress)),
                 new DataWiring(context).nodeRecovery(),
                 context.out(),
@@ -339,7 +325,8 @@ public final class MembershipWiring {
                         cluster,
                         access.apis(),
                         nodeChanges(),
-                        evacuation(),
+                        drainer(),
+                        context.prompt(),
                         context.out(),
                         context.interrupts(),
                         context.limits().timeout(),
@@ -371,7 +358,6 @@ public final class MembershipWiring {
                         lock,
                         members,
                         steps,
-                        evacuation(),
                         access.ssh(),
                         context.limits().parallel(),
                         progress));
@@ -458,6 +444,7 @@ public final class MembershipWiring {
 
     public List<LeaderOperations> leaderOperations() {
         var kinds = new ArrayList<LeaderOperations>();
+        kinds.add(new DrainOperations(access.apis(), drainer(), context.environment().clock()));
         return kinds;
     }
 

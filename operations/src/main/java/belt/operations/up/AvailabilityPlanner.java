@@ -11,7 +11,6 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
@@ -31,12 +30,11 @@ final class AvailabilityPlanner {
         return declared;
     }
 
-    /// Whether belt has drained the node for a spot interruption, an evacuation or its removal. The file applies again when that is over.
+    /// Whether belt has drained the node for a spot interruption, its replacement or its removal. The file applies again when that is over.
     static boolean isDrainedByBelt(NodeSettings settings, Availability availability) {
         NodeOperations operations = settings.operations();
         return availability != Availability.ACTIVE
                 && (settings.toMap().containsKey(SpotLabels.DRAIN_REASON)
-                        || operations.evacuated() != null
                         || operations.successor() != null
                         || operations.retirement() != null);
     }
@@ -55,23 +53,21 @@ final class AvailabilityPlanner {
         for (ClusterFile.Machines group : file.machines()) {
             for (String name : group.names().stream().filter(selected).toList()) {
                 CurrentState.PresentNode node = nodes.get(name);
-                if (node != null && isDrainedByBelt(node.settings(), node.availability())) {
+                if (node != null
+                        && (node.inDrain()
+                                || isDrainedByBelt(node.settings(), node.availability()))) {
                     continue;
                 }
                 Availability actual = node == null ? Availability.ACTIVE : node.availability();
-                Optional<Availability> applied =
-                        node == null
-                                ? Optional.empty()
-                                : AppliedNode.of(node.labels()).availability();
+                AppliedNode applied = AppliedNode.of(node == null ? Map.of() : node.labels());
                 // Removing the key reverts only the file's own value, not one that an operator set
                 // later.
                 Availability wanted =
                         group.availability()
-                                .orElse(
-                                        applied.equals(Optional.of(actual))
-                                                ? Availability.ACTIVE
-                                                : actual);
-                if (wanted != actual || !applied.equals(group.availability())) {
+                                .orElse(applied.hasSet(actual) ? Availability.ACTIVE : actual);
+                if (wanted != actual
+                        || applied.departing()
+                        || !applied.availability().equals(group.availability())) {
                     changes.computeIfAbsent(
                                     new Change(wanted, group.availability().isPresent()),
                                     _ -> new ArrayList<>())

@@ -42,12 +42,14 @@ public record CurrentState(
     /// @param ready whether it answers
     /// @param availability `active`, `pause` or `drain`
     /// @param settings all node labels, with what `up` keeps there
+    /// @param inDrain whether an unfinished drain decides its availability
     public record PresentNode(
             String id,
             boolean manager,
             boolean ready,
             Availability availability,
-            NodeSettings settings) {
+            NodeSettings settings,
+            boolean inDrain) {
         public Map<String, String> labels() {
             return settings.toMap();
         }

@@ -1,5 +1,6 @@
 package belt.operations.up;
 
+import belt.client.NodeSummary;
 import belt.model.Availability;
 import belt.operations.Progress;
 import belt.operations.access.api.Apis;
@@ -73,8 +74,12 @@ public record MemberChanges(
     void setAvailability(List<String> names, Availability availability, boolean declared)
             throws InterruptedException {
         Optional<Availability> applied = declared ? Optional.of(availability) : Optional.empty();
+        // An upgrade may have drained a node since the plan was made.
+        var known = apis.machineNodes(nodes.list());
         nodes.changeSpecs(
-                names,
+                names.stream()
+                        .filter(name -> known.find(name).filter(NodeSummary::isInDrain).isEmpty())
+                        .toList(),
                 spec ->
                         AvailabilityPlanner.isDrainedByBelt(spec.settings(), spec.availability())
                                 ? spec

@@ -15,7 +15,6 @@ import belt.provider.Machine;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -41,22 +40,21 @@ public record Shrinking(
         List<NodeSummary> nodes =
                 changes.list().stream().filter(node -> ids.contains(node.id())).toList();
         changes.changeAll(
-                nodes.stream().filter(node -> node.availability() == Availability.ACTIVE).toList(),
-                spec -> restrict(spec, Availability.PAUSE));
+                nodes.stream().filter(node -> !paused(node.spec()).equals(node.spec())).toList(),
+                Shrinking::paused);
         return nodes;
     }
 
     /// Records the availability as the file's, so that `up` reverts it if the file names the machine again. A node that an operator had
     /// paused or drained does not become active that way.
-    private static NodeSpec restrict(NodeSpec spec, Availability availability) {
+    private static NodeSpec paused(NodeSpec spec) {
         AppliedNode applied = AppliedNode.of(spec.labels());
-        NodeSpec restricted = spec.withAvailability(availability);
         return spec.availability() == Availability.ACTIVE
-                        || applied.availability().equals(Optional.of(spec.availability()))
-                ? restricted.withLabels(
-                        applied.withAvailability(Optional.of(availability))
-                                .writtenTo(spec.labels()))
-                : restricted;
+                        || (spec.availability() == Availability.PAUSE
+                                && applied.hasSet(Availability.PAUSE))
+                ? spec.withAvailability(Availability.PAUSE)
+                        .withLabels(applied.asDeparting().writtenTo(spec.labels()))
+                : spec;
     }
 
     void run(UpStep.RemoveMachines step) throws InterruptedException {
@@ -76,14 +74,8 @@ public record Shrinking(
         Function<NodeSummary, String> nameOf = node -> Objects.requireNonNull(names.get(node.id()));
         nodes.forEach(node -> progress.state(nameOf.apply(node), "leaving the cluster"));
         for (Outcome<Machine> outcome :
-                departures
-                        .get()
-                        .run(
-                                step.names(),
-                                nodes,
-                                nameOf,
-                                spec -> restrict(spec, Availability.DRAIN),
-                                teardown::delete)) {
+                departures.get().run(step.names(), nodes, nameOf, teardown::delete)) {
+
             if (outcome instanceof Outcome.Failed<Machine>(var name, var problem)) {
                 progress.failed(name, "not removed");
                 skipped.skip(name, problem);

@@ -14,7 +14,6 @@ import belt.operations.access.api.MachineNodes;
 import belt.operations.machines.creation.ClusterLedger;
 import belt.operations.machines.creation.Creation;
 import belt.operations.machines.creation.Stage;
-import belt.operations.membership.member.Evacuation;
 import belt.operations.membership.tracking.OperationRecords;
 import belt.operations.up.clusterfile.ClusterFile;
 import belt.operations.workspace.cluster.HelloSource;
@@ -217,7 +216,7 @@ public record StateReader(
     private Set<String> upgrading(MachineNodes mapping) throws InterruptedException {
         Set<String> marked =
                 mapping.all().stream()
-                        .filter(node -> node.operations().interruptsNode())
+                        .filter(NodeSummary::isInterrupted)
                         .map(mapping::nameOf)
                         .collect(Collectors.toSet());
         return marked.isEmpty()
@@ -279,8 +278,9 @@ public record StateReader(
                             node.id(),
                             node.role() == Role.MANAGER,
                             busy || node.ready(),
-                            busy ? Evacuation.availabilityAfter(node) : node.availability(),
-                            node.spec().settings()));
+                            busy ? node.availabilityAfterDrain() : node.availability(),
+                            node.spec().settings(),
+                            node.isInDrain()));
         }
         answering.stream()
                 .filter(each -> each.standing().inactive())

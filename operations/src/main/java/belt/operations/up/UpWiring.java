@@ -381,7 +381,7 @@ public final class UpWiring {
                 new GroupRemoval(
                         access.apis(),
                         members,
-                        membership.evacuation(),
+                        membership.drainer(),
                         access.dnsWithdrawer(),
                         machines.remover(Progress.NONE),
                         vanished),

@@ -70,7 +70,8 @@ class UpPlannerTest {
                                                                 group.manager(),
                                                                 group.labels().keySet())
                                                         .writtenTo(group.labels()))
-                                        .withEngineOptions(group.engineOptions())));
+                                        .withEngineOptions(group.engineOptions()),
+                                false));
             }
         }
         var services = new HashMap<String, CurrentState.PresentService>();
@@ -165,7 +166,8 @@ class UpPlannerTest {
                         false,
                         false,
                         Availability.ACTIVE,
-                        new NodeSettings(Map.of("tier", "web"))));
+                        new NodeSettings(Map.of("tier", "web")),
+                        false));
         assertThat(lines(plan(file, with(currentState, currentState.machines(), nodes))))
                 .containsExactly("~ node     w1  repair: does not answer");
     }
@@ -303,7 +305,7 @@ class UpPlannerTest {
     private static CurrentState.PresentNode node(
             String name, boolean manager, Availability availability, Map<String, String> labels) {
         return new CurrentState.PresentNode(
-                "id-" + name, manager, true, availability, new NodeSettings(labels));
+                "id-" + name, manager, true, availability, new NodeSettings(labels), false);
     }
 
     private static ServiceSpec draft(String name, Map<String, String> labels) {

@@ -11,17 +11,23 @@ import belt.client.NodeSummary;
 import belt.core.BeltException;
 import belt.core.NameRanges;
 import belt.model.Availability;
+import belt.model.drain.Drain;
+import belt.model.preview.Preview;
 import belt.operations.Progress;
 import belt.operations.access.api.Apis;
 import belt.operations.applications.ApplicationsWiring;
+import belt.operations.applications.relocation.ClaimReassigner;
 import belt.operations.applications.relocation.Forecast;
 import belt.operations.applications.service.ServiceProblem;
 import belt.operations.data.DataWiring;
 import belt.operations.data.volume.VolumeMove;
 import belt.operations.membership.MembershipWiring;
+import belt.operations.membership.member.Drainer;
+import belt.operations.membership.tracking.OperationRecorder;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.plan.Phrase;
 import belt.operations.workspace.plan.PlannedChange;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -44,7 +50,8 @@ final class NodeDrain implements Command {
                         "allow the node to run tasks again")
                 .note(
                         "The drain is rejected if a task cannot run on any other node. Leaving a volume behind"
-                                + " requires --accept-risk data-loss. If a moved task fails or the wait is interrupted, belt"
+                                + " requires --accept-risk data-loss. The leader drains as many nodes at a time as their services can spare,"
+                                + " and continues if this command is killed. If a moved task fails or you press Ctrl-C, it"
                                 + " restores the nodes' previous availability. To drain without waiting or prompting, use"
                                 + " belt node update --availability drain.");
     }
@@ -80,21 +87,12 @@ final class NodeDrain implements Command {
                                             + NameRanges.abbreviate(names)
                                             + " to start on other nodes");
                     try (var _ = call.interrupts().during(call.again())) {
-                        new MembershipWiring(clusterContext)
-                                .operationRecorder(call.again(), call.interrupts()::cancelled)
-                                .run(
-                                        Progress.NONE,
-                                        _ -> {
-                                            new DataWiring(clusterContext)
-                                                    .mover(() -> call.progress("node drain"))
-                                                    .run(moves);
-                                            new MembershipWiring(clusterContext)
-                                                    .evacuation()
-                                                    .drain(nodes);
-                                            new ApplicationsWiring(clusterContext)
-                                                    .claimReassigner()
-                                                    .runAndWait(guard.relocation().reassignments());
-                                        });
+                        drain(
+                                call,
+                                clusterContext,
+                                nodes,
+                                moves,
+                                guard.relocation().reassignments());
                     } catch (BeltException.Refused e) {
                         if (e.code() != ServiceProblem.NO_ROOM) {
                             throw e;
@@ -107,6 +105,38 @@ final class NodeDrain implements Command {
                     names.forEach(
                             name -> call.out().result(Result.of("node", name, "drained"), name));
                 });
+    }
+
+    private static void drain(
+            Call call,
+            ClusterContext context,
+            List<NodeSummary> nodes,
+            List<VolumeMove> moves,
+            List<Preview.Reassignment> reassignments)
+            throws InterruptedException {
+        var membership = new MembershipWiring(context);
+        ClaimReassigner claims = new ApplicationsWiring(context).claimReassigner();
+        var started = new ArrayList<Drainer.Started>();
+        OperationRecorder.Work start =
+                _ -> {
+                    new DataWiring(context).mover(() -> call.progress("node drain")).run(moves);
+                    started.add(
+                            membership
+                                    .drainer()
+                                    .start(
+                                            Drain.Purpose.DRAIN,
+                                            nodes,
+                                            claims.forDrain(reassignments)));
+                };
+        if (moves.isEmpty()) {
+            start.run(Progress.NONE);
+        } else { // this command copies the data, so another one has to continue if it ends
+            membership
+                    .operationRecorder(call.again(), call.interrupts()::cancelled)
+                    .run(Progress.NONE, start);
+        }
+        started.getFirst().awaitEmpty();
+        claims.awaitAfterDrain(reassignments);
     }
 
     private static PlannedChange planned(NodeSummary node) {

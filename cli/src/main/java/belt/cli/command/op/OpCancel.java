@@ -36,7 +36,7 @@ final class OpCancel implements Command {
                 .note(
                         "The command that runs the operation stops as if you had pressed Ctrl-C,"
                                 + " even if it is running on another computer. If that command has already exited, the nodes it drained are reactivated."
-                                + " Completed changes are not reverted, except that a service update is rolled back.");
+                                + " Canceling a drain restores the availability of its nodes. Completed changes are not reverted, except that a service update is rolled back.");
     }
 
     @Override

@@ -27,7 +27,9 @@ final class OpLs implements Command {
                         Spec.Group.OBSERVE,
                         "op ls",
                         "List the long-running operations of all operators")
-                .example("belt op ls", "list upgrades, restarts, service updates and CA rotations")
+                .example(
+                        "belt op ls",
+                        "list upgrades, drains, restarts, service updates and CA rotations")
                 .example("belt op attach 3", "follow or resume an operation")
                 .note(
                         "An operation is considered interrupted when its client has not contacted the cluster for one minute."

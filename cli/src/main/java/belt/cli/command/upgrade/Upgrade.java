@@ -26,6 +26,7 @@ import belt.operations.machines.node.NodeBundles;
 import belt.operations.membership.MembershipWiring;
 import belt.operations.membership.power.ResizePlan;
 import belt.operations.membership.tracking.UpgradeLock;
+import belt.operations.membership.upgrade.InterruptedUpgrades;
 import belt.operations.membership.upgrade.ManagerUpgradePlan;
 import belt.operations.membership.upgrade.NodeUpgradePlan.Scope;
 import belt.operations.membership.upgrade.UpgradePlan;
@@ -258,6 +259,10 @@ final class Upgrade implements Command {
                                         membership
                                                 .upgradeRun(progress, again, lock, plan)
                                                 .run(plan));
+                    }
+                    if (InterruptedUpgrades.hasUnmigratedDrain(nodes)) {
+                        InterruptedUpgrades.drained(membership.nodeChanges().list())
+                                .forEach(call.out()::warn);
                     }
                     if (!drained(nodes, named).isEmpty()) {
                         remindOfDrained(

@@ -39,6 +39,7 @@ public final class StateMigration {
                     new Step("labels and secrets", LabelsAndSecrets::transactions),
                     new Step("allocated ports", PortHistory::transactions),
                     new Step("keys owned by belt.yaml", OwnedKeys::transactions),
+                    new Step("unfinished drains", EvacuatedLabel::transactions),
                     new Step("backup jobs", BackupJobs::transactions));
 
     private StateMigration() {}

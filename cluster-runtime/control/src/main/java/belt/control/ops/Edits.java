@@ -92,7 +92,7 @@ final class Edits {
     }
 
     /// What belt's commands mark nodes with while they work is nobody's change.
-    private static Edit node(Node node, @Nullable NodeSpec after) {
+    static Edit node(Node node, @Nullable NodeSpec after) {
         NodeSpec before = shown(node.spec());
         NodeSpec shown = after == null ? null : shown(after);
         return new Edit.OfNode(node.id(), node.description().hostname(), before, shown);

@@ -7,6 +7,7 @@ import belt.model.Membership;
 import belt.model.Node;
 import belt.model.NodeDescription;
 import belt.model.NodeId;
+import belt.model.NodeSettings;
 import belt.model.NodeSpec;
 import belt.model.NodeState;
 import belt.model.NodeStatus;
@@ -42,6 +43,10 @@ public final class NodeOps {
         }
         if (node.membership() == Membership.PENDING) {
             throw SwarmTexts.waitsForApproval(node.description().hostname());
+        }
+        if (spec.labels().containsKey(NodeSettings.OBSOLETE_DRAIN_LABEL)) {
+            throw SwarmTexts.unsupported(
+                    "this belt is too old to drain nodes, because the leader now runs all drains: upgrade the belt CLI");
         }
         if (node.spec().role() == Role.MANAGER && spec.role() == Role.WORKER) {
             requireDemotable(node);

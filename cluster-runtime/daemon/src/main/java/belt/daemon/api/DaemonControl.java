@@ -4,6 +4,7 @@ import belt.control.image.ImagePlatforms;
 import belt.control.ops.ClaimOps;
 import belt.control.ops.ClusterOps;
 import belt.control.ops.DataKeyOps;
+import belt.control.ops.DrainOps;
 import belt.control.ops.FileOps;
 import belt.control.ops.MirrorOps;
 import belt.control.ops.MoveOps;
@@ -52,6 +53,7 @@ import belt.model.StoredResource;
 import belt.model.Task;
 import belt.model.TaskId;
 import belt.model.Usage;
+import belt.model.drain.DrainRequest;
 import belt.model.health.ClusterProblem;
 import belt.model.health.ServiceVerdict;
 import belt.model.preview.Finding;
@@ -75,6 +77,7 @@ public final class DaemonControl implements ClusterControl {
     private final ServiceOps services;
     private final ImagePlatforms platforms;
     private final NodeOps nodes;
+    private final DrainOps drains;
     private final ClusterOps cluster;
     private final DataKeyOps dataKeys;
     private final TicketOps tickets;
@@ -93,6 +96,7 @@ public final class DaemonControl implements ClusterControl {
                 new ImagePlatforms(image ->
                         role.leader().flatMap(leader -> leader.images().findArchitecture(image)));
         this.nodes = new NodeOps(role.store(), role.raft(), membership);
+        this.drains = new DrainOps(role.store(), role.raft(), role.clock());
         this.cluster = new ClusterOps(role.store(), role.raft(), role.cas());
         this.dataKeys = new DataKeyOps(role.store(), role.raft());
         this.tickets = new TicketOps(role.raft());
@@ -280,6 +284,21 @@ public final class DaemonControl implements ClusterControl {
     @Override
     public void removeNode(NodeId id, boolean force) {
         nodes.remove(id, force);
+    }
+
+    @Override
+    public void startDrain(DrainRequest request) {
+        drains.start(request);
+    }
+
+    @Override
+    public void cancelDrain(String name) {
+        drains.cancel(name);
+    }
+
+    @Override
+    public void releaseNodes(Set<NodeId> ids) {
+        drains.release(ids);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package belt.http.dto;
 
+import belt.model.Availability;
 import belt.model.ContainerFeatures;
 import belt.model.EngineDescription;
 import belt.model.ManagerPeer;
@@ -23,11 +24,12 @@ import org.jspecify.annotations.Nullable;
 
 /// Writes a `Node` and reads a `NodeSpec`.
 public final class NodeJson {
-    /// A manager's status as the leader sees it.
+    /// What the leader knows about a node in addition to its record.
     ///
     /// @param leader whether it is the leader
     /// @param reachable whether the leader heard from it recently
-    public record Standing(boolean leader, boolean reachable) {}
+    /// @param drainedFrom the availability that an unfinished drain may restore; null if there is none
+    public record Standing(boolean leader, boolean reachable, @Nullable Availability drainedFrom) {}
 
     /// Members that most nodes have in common, and that a list for `belt` leaves out where they are those of the node before. It marks
     /// omitted features with an empty list.
@@ -85,6 +87,10 @@ public final class NodeJson {
                     });
             if (node.membership() == Membership.PENDING) {
                 o.text("Membership", Words.of(node.membership())); // not part of Docker's API
+            }
+            Availability former = standing.drainedFrom();
+            if (former != null) {
+                o.text("BeltDrainedFrom", Words.of(former));
             }
             manager(o, node.manager(), standing);
         });

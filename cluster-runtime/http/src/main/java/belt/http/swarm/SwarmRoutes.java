@@ -7,6 +7,7 @@ import belt.http.server.ApiHandler;
 import belt.http.server.FollowerBudget;
 import belt.http.server.Router;
 import belt.http.swarm.cluster.BackupApi;
+import belt.http.swarm.cluster.DrainsApi;
 import belt.http.swarm.cluster.KeysApi;
 import belt.http.swarm.cluster.MirrorApi;
 import belt.http.swarm.cluster.NodesApi;
@@ -104,6 +105,7 @@ public final class SwarmRoutes {
     public void addTo(Router router, FollowerBudget followers) {
         new SwarmApi(gate, local).addTo(router);
         new NodesApi(gate, local).addTo(router);
+        new DrainsApi(gate).addTo(router);
         new ServicesApi(gate, new RandomName(new SecureRandom())).addTo(router);
         new TasksApi(gate).addTo(router);
         new TaskForwardApi(local).addTo(router);

@@ -44,8 +44,8 @@ class NodeJsonTest {
                         new NodeStatus(state, message, "10.0.0.1"),
                         null);
         byte[] bytes =
-                JsonBodies.bytes(
-                        out -> NodeJson.write(out, node, new NodeJson.Standing(false, false)));
+                JsonBodies.bytes(out ->
+                        NodeJson.write(out, node, new NodeJson.Standing(false, false, null)));
         return new String(bytes, StandardCharsets.UTF_8);
     }
 

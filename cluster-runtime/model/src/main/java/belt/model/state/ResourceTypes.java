@@ -15,6 +15,7 @@ import belt.model.backup.VolumeRecovery;
 import belt.model.dns.DnsSettings;
 import belt.model.dns.DnsStatus;
 import belt.model.dns.DnsWithdrawal;
+import belt.model.drain.Drain;
 import belt.model.health.AlertDelivery;
 import belt.model.health.AlertReceiver;
 import java.util.List;
@@ -35,6 +36,7 @@ public final class ResourceTypes {
                     DnsSettings.KIND,
                     DnsStatus.KIND,
                     DnsWithdrawal.KIND,
+                    Drain.KIND,
                     ForcedStop.KIND,
                     FileSettings.KIND,
                     GroupDecision.KIND,

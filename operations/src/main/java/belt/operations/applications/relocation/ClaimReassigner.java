@@ -6,6 +6,7 @@ import belt.client.NodeSummary;
 import belt.core.BeltException;
 import belt.model.ClaimChange;
 import belt.model.NodeId;
+import belt.model.drain.Drain;
 import belt.model.preview.Preview;
 import belt.operations.access.api.Apis;
 import belt.operations.applications.service.Convergence;
@@ -36,6 +37,37 @@ public record ClaimReassigner(Apis apis, Reporter out, Convergence convergence) 
     /// Also waits until the services run again.
     public void runAndWait(List<Preview.Reassignment> reassignments) throws InterruptedException {
         run(reassignments);
+        awaitServices(reassignments);
+    }
+
+    /// The same reassignments, for the leader to carry out at the end of a drain.
+    public List<Drain.Reassignment> forDrain(List<Preview.Reassignment> reassignments)
+            throws InterruptedException {
+        ClusterClient manager = apis.manager().client();
+        return reassignments.stream()
+                .map(each ->
+                        new Drain.Reassignment(
+                                each.volumes(),
+                                each.fromId(),
+                                new NodeId(target(manager, each).id())))
+                .toList();
+    }
+
+    /// Reports the reassignments that a drain has carried out, and waits until the services run again.
+    public void awaitAfterDrain(List<Preview.Reassignment> reassignments)
+            throws InterruptedException {
+        for (Preview.Reassignment each : reassignments) {
+            apis.manager().client().volumes().claims().stream()
+                    .filter(claim ->
+                            each.volumes().contains(claim.volume())
+                                    && claim.hostname().equals(each.to()))
+                    .forEach(claim -> sayReassigned(claim.volume(), claim.hostname(), each.from()));
+        }
+        awaitServices(reassignments);
+    }
+
+    private void awaitServices(List<Preview.Reassignment> reassignments)
+            throws InterruptedException {
         List<String> services =
                 reassignments.stream()
                         .flatMap(each -> each.services().stream())
@@ -61,12 +93,7 @@ public record ClaimReassigner(Apis apis, Reporter out, Convergence convergence) 
                     ServiceProblem.VOLUME_MOVING,
                     "volume " + claims.getFirst().volume() + " is being moved by another command");
         }
-        List<NodeSummary> nodes = manager.nodes().list();
-        NodeSummary target =
-                apis.machineNodes(nodes)
-                        .find(reassignment.to())
-                        .orElseGet(() -> manager.nodes().require(reassignment.to()));
-
+        NodeSummary target = target(manager, reassignment);
         manager.volumes()
                 .putClaims(
                         claims.stream()
@@ -80,9 +107,18 @@ public record ClaimReassigner(Apis apis, Reporter out, Convergence convergence) 
                                                 true))
                                 .toList());
 
-        claims.forEach(claim ->
-                out.say(
-                        "volume %s is now claimed on %s, without the data from %s"
-                                .formatted(claim.volume(), target.hostname(), claim.hostname())));
+        claims.forEach(claim -> sayReassigned(claim.volume(), target.hostname(), claim.hostname()));
+    }
+
+    private NodeSummary target(ClusterClient manager, Preview.Reassignment reassignment) {
+        return apis.machineNodes(manager.nodes().list())
+                .find(reassignment.to())
+                .orElseGet(() -> manager.nodes().require(reassignment.to()));
+    }
+
+    private void sayReassigned(String volume, String to, String from) {
+        out.say(
+                "volume %s is now claimed on %s, without the data from %s"
+                        .formatted(volume, to, from));
     }
 }

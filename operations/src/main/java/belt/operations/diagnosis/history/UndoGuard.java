@@ -2,6 +2,8 @@ package belt.operations.diagnosis.history;
 
 import belt.client.HistoryEntry;
 import belt.core.BeltException;
+import belt.model.TypedResource;
+import belt.model.drain.Drain;
 import belt.operations.access.api.Apis;
 import belt.operations.membership.member.NodeReplacement;
 import belt.operations.membership.tracking.OperationRecords;
@@ -62,10 +64,20 @@ public final class UndoGuard {
     }
 
     private boolean isRunning() throws InterruptedException {
-        return new OperationRecords(apis)
-                .list(clock.instant()).stream()
-                        .filter(each -> each.state().active() && !each.who().isEmpty())
-                        .anyMatch(each -> name(each.command()).equals(name(entry.command())));
+        return isDraining()
+                || new OperationRecords(apis)
+                        .list(clock.instant()).stream()
+                                .filter(each -> each.state().active() && !each.who().isEmpty())
+                                .anyMatch(
+                                        each -> name(each.command()).equals(name(entry.command())));
+    }
+
+    private boolean isDraining() throws InterruptedException {
+        return apis.manager().client().drains().list().stream()
+                .map(TypedResource::value)
+                .anyMatch(drain ->
+                        drain.state() == Drain.State.DRAINING
+                                && drain.command().equals(entry.command()));
     }
 
     /// `belt up`, `belt node drain`: the history and an operation write options differently.

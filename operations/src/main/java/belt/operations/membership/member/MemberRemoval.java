@@ -6,7 +6,6 @@ import belt.core.BeltException;
 import belt.core.Fanout;
 import belt.core.Outcome;
 import belt.core.StopRequest;
-import belt.model.Availability;
 import belt.operations.Progress;
 import belt.operations.access.api.Apis;
 import belt.operations.access.api.MachineNodes;
@@ -67,19 +66,10 @@ public final class MemberRemoval {
         List<NodeSummary> others =
                 nodes.stream().filter(node -> !departing.contains(node.id())).toList();
         demote(others);
-        changes.changeAll(
-                drained.stream()
-                        .filter(node -> node.availability() == Availability.ACTIVE)
-                        .toList(),
-                spec -> spec.withAvailability(Availability.PAUSE));
         drained.forEach(node -> progress.state(mapping.nameOf(node), "leaving the cluster"));
         List<Outcome<Machine>> outcomes =
-                departure.run(
-                        machines,
-                        drained,
-                        mapping::nameOf,
-                        spec -> spec.withAvailability(Availability.DRAIN),
-                        deletion);
+                departure.run(machines, drained, mapping::nameOf, deletion);
+
         forget(others, OutcomeSummary.values(outcomes));
         return outcomes;
     }

@@ -4,10 +4,12 @@ import belt.client.NodeSummary;
 import belt.core.BeltException;
 import belt.model.NodeOperations;
 import belt.model.NodeSettings;
+import belt.model.drain.Drain;
 import belt.model.group.GroupLabels;
 import belt.operations.Progress;
 import belt.operations.access.api.Apis;
 import belt.operations.access.api.MachineNodes;
+import belt.operations.applications.relocation.ClaimReassigner;
 import belt.operations.applications.relocation.Relocation;
 import belt.operations.data.volume.NodeRecovery;
 import belt.operations.data.volume.RecoveryPlan;
@@ -39,7 +41,8 @@ public final class NodeReplacement {
     private final NodeChanges nodes;
     private final Joiner joiner;
     private final NodeProvisioning provisioning;
-    private final Evacuation evacuation;
+    private final Drainer drainer;
+    private final ClaimReassigner claims;
     private final VolumeMover volumeMover;
     private final NodeRecovery recovery;
     private final Reporter out;
@@ -52,7 +55,8 @@ public final class NodeReplacement {
             NodeChanges nodes,
             Joiner joiner,
             NodeProvisioning provisioning,
-            Evacuation evacuation,
+            Drainer drainer,
+            ClaimReassigner claims,
             VolumeMover volumeMover,
             NodeRecovery recovery,
             Reporter out,
@@ -62,7 +66,8 @@ public final class NodeReplacement {
         this.nodes = nodes;
         this.joiner = joiner;
         this.provisioning = provisioning;
-        this.evacuation = evacuation;
+        this.drainer = drainer;
+        this.claims = claims;
         this.volumeMover = volumeMover;
         this.recovery = recovery;
         this.out = out;
@@ -71,7 +76,7 @@ public final class NodeReplacement {
 
     /// Whether a replacement, a drain or an upgrade of a node has begun and not ended.
     public static boolean isWorkedOn(NodeSummary node) {
-        return node.operations().predecessor() != null || node.operations().interruptsNode();
+        return node.operations().predecessor() != null || node.isInterrupted();
     }
 
     /// Whether an earlier replacement has taken a node out of the cluster, and at most something small is left to do.
@@ -143,10 +148,21 @@ public final class NodeReplacement {
                             progress.state(old.hostname(), "moving its tasks");
                             volumeMover.run(moves);
                             moves.forEach(move -> progress.done(move.volume().name(), "moved"));
-                            evacuation.remove(old.id(), old.manager(), agreed.reassignments());
+                            remove(old, agreed);
                         },
                         _ -> finish(old.hostname(), next),
                         awaitServices.onlyIf(!lost.groups().isEmpty())));
+    }
+
+    private void remove(NodeSummary old, Relocation agreed) throws InterruptedException {
+        if (old.manager()) {
+            nodes.setRole(old.id(), false);
+        }
+        NodeSummary node = nodes.require(old.id());
+        drainer.drain(Drain.Purpose.REPLACEMENT, List.of(node));
+        // While the node is in the cluster, an interrupted command finds its claims again.
+        claims.runAndWait(agreed.reassignments());
+        nodes.remove(node);
     }
 
     /// A node that already has engine options from the cluster file keeps them.

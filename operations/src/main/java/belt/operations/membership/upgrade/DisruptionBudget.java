@@ -2,18 +2,19 @@ package belt.operations.membership.upgrade;
 
 import belt.client.ClusterClient;
 import belt.client.TaskGroup;
-import belt.operations.membership.member.DrainWaiter;
-import belt.operations.membership.member.Evacuation;
+import belt.model.drain.DisruptionLimit;
 import belt.operations.membership.upgrade.NodeUpgradePlan.Step;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.stream.Gatherers;
 
-/// Chooses nodes that can be drained together while every service keeps most of its tasks. It reads each service and node once, so a new one
+/// Chooses nodes that can be down together while every service keeps most of its tasks. It reads each service and node once, so a new one
 /// is needed after tasks have moved. Not thread-safe.
 final class DisruptionBudget implements Waves.Budget {
+
+    private static final int IDS_PER_REQUEST = 50;
 
     private final ClusterClient client;
 
@@ -54,7 +55,9 @@ final class DisruptionBudget implements Waves.Budget {
                     .filter(service -> !service.isJob())
                     .forEach(service ->
                             spare.put(
-                                    service.id(), Evacuation.mayLack(service) - service.missing()));
+                                    service.id(),
+                                    DisruptionLimit.of(service.spec(), service.desired())
+                                            - service.missing()));
         }
         List<String> ids =
                 candidates.stream()
@@ -62,9 +65,17 @@ final class DisruptionBudget implements Waves.Budget {
                         .filter(id -> !running.containsKey(id))
                         .toList();
         ids.forEach(id -> running.put(id, new HashMap<>()));
-        for (TaskGroup group : DrainWaiter.runningOn(client, Set.copyOf(ids))) {
+        for (TaskGroup group : runningOn(ids)) {
             running.computeIfAbsent(group.key().nodeId(), _ -> new HashMap<>())
                     .merge(group.key().serviceId(), (long) group.size(), Long::sum);
         }
+    }
+
+    private List<TaskGroup> runningOn(List<String> ids) {
+        return ids.stream()
+                .gather(Gatherers.windowFixed(IDS_PER_REQUEST))
+                .flatMap(some -> client.tasks().groups(Map.of("node", some)).stream())
+                .filter(group -> group.key().running())
+                .toList();
     }
 }

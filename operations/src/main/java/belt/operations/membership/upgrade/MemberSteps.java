@@ -7,33 +7,41 @@ import belt.core.NameRanges;
 import belt.core.ShellWords;
 import belt.core.StopRequest;
 import belt.model.Role;
+import belt.model.drain.Drain;
 import belt.operations.Progress;
 import belt.operations.access.api.Apis;
 import belt.operations.access.api.MachineNodes;
 import belt.operations.access.api.Managers;
+import belt.operations.applications.relocation.Forecast;
 import belt.operations.applications.relocation.Relocation;
-import belt.operations.membership.member.Evacuation;
+import belt.operations.membership.member.Drainer;
 import belt.operations.membership.member.NodeChanges;
 import belt.operations.membership.rolling.Batch;
 import belt.operations.membership.rolling.RollingOperation.Step;
 import belt.operations.workspace.cluster.OperateProblem;
+import belt.operations.workspace.invocation.Prompt;
 import belt.operations.workspace.invocation.Reporter;
+import belt.operations.workspace.invocation.RequestProblem;
+import belt.operations.workspace.invocation.Risk;
 import belt.operations.workspace.state.ClusterState;
 import belt.provider.Machine;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 
-/// The steps of rolling operations that take nodes out of the cluster's work, and put them back. Each leaves a label on the
-/// node, so that any operator can finish what was interrupted.
+/// The steps of rolling operations that take nodes out of the cluster's work, and put them back. Each leaves a label or a drain
+/// in the cluster, so that any operator can finish what was interrupted.
 ///
 /// @param progress shows how far each node is
 public record MemberSteps(
         ClusterState cluster,
         Apis apis,
         NodeChanges nodes,
-        Evacuation evacuation,
+        Drainer drainer,
+        Prompt prompt,
         Reporter out,
         StopRequest stop,
         Duration timeout,
@@ -93,13 +101,17 @@ public record MemberSteps(
     /// Abandons the batch if the tasks cannot move.
     ///
     /// @param agreed what the operator was told of tasks and their data
-    Step drain(List<NodeSummary> moving, Relocation agreed) {
+    /// @param drained receives the drain, unless no node has to move its tasks
+    Step drain(List<NodeSummary> moving, Relocation agreed, Consumer<Drainer.Started> drained) {
         return batch -> {
+            if (moving.isEmpty()) {
+                return;
+            }
             moving.forEach(node -> progress.state(node.hostname(), "moving its tasks"));
             try {
 
-                evacuation.requireAsPlanned(moving, agreed);
-                evacuation.begin(moving);
+                requireAsPlanned(moving, agreed);
+                drained.accept(drainer.drain(Drain.Purpose.MAINTENANCE, moving));
                 batch.onAbort(_ -> sayDrained(moving));
             } catch (BeltException e) {
                 batch.machines(_ -> true)
@@ -110,7 +122,34 @@ public record MemberSteps(
         };
     }
 
-    /// Nodes that did not come back keep their label: running the command again continues them.
+    /// Looks again before a later batch: services may have been deployed since the operator saw the plan.
+    ///
+    /// @throws BeltException.Refused if tasks have no other place, or other data would stay behind than was agreed
+    private void requireAsPlanned(List<NodeSummary> moving, Relocation agreed)
+            throws InterruptedException {
+        Relocation now =
+                Forecast.of(apis.manager().client())
+                        .inTurn(List.of(moving), NodeSummary::availabilityAfterDrain)
+                        .result()
+                        .beyond(agreed);
+        Optional<BeltException> refusal = now.findRefusal();
+        if (refusal.isPresent()) {
+            throw refusal.get();
+        }
+        now.findLoss()
+                .ifPresent(loss -> {
+                    if (!prompt.accepts(Risk.DATA_LOSS)) {
+                        throw new BeltException.Refused(
+                                        RequestProblem.RISK,
+                                        "the risk data-loss was not accepted: " + loss)
+                                .withDetail(
+                                        "this risk arose after the command started; run it again");
+                    }
+                    out.warn(loss);
+                });
+    }
+
+    /// Nodes that did not come back stay drained: running the command again continues them.
     Step undrain(List<NodeSummary> moved) {
         return batch -> {
             var ready = new ArrayList<NodeSummary>();
@@ -120,7 +159,7 @@ public record MemberSteps(
                     ready.add(node);
                 }
             }
-            Evacuation.end(apis, ready);
+            Drainer.release(apis, ready);
             sayDrained(moved.stream().filter(node -> !ready.contains(node)).toList());
         };
     }

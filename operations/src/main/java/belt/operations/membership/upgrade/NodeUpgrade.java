@@ -12,7 +12,7 @@ import belt.operations.access.api.MachineNodes;
 import belt.operations.access.api.Managers;
 import belt.operations.access.ssh.ClusterSsh;
 import belt.operations.applications.relocation.Relocation;
-import belt.operations.membership.member.Evacuation;
+import belt.operations.membership.member.Drainer;
 import belt.operations.membership.rolling.Batch;
 import belt.operations.membership.rolling.MachineSteps;
 import belt.operations.membership.rolling.PowerChange;
@@ -24,7 +24,6 @@ import belt.provider.Machine;
 import belt.provision.ssh.SshClient;
 import belt.provision.ssh.SshSession;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -40,7 +39,6 @@ public record NodeUpgrade(
         UpgradeLock lock,
         MemberSteps members,
         MachineSteps machines,
-        Evacuation evacuation,
         ClusterSsh ssh,
         int parallel,
         Progress progress) {
@@ -161,10 +159,9 @@ public record NodeUpgrade(
                         lock.run(() ->
                                 machines.power(PowerChange.START, "starting", work::starts)
                                         .run(each));
-        var waiting = new HashMap<String, Long>();
+        var drains = new ArrayList<Drainer.Started>();
         return List.of(
-                _ -> waiting.putAll(evacuation.runningWithClaims(moving)),
-                members.drain(moving, agreed),
+                members.drain(moving, agreed, drains::add),
                 start.onlyIf(planned.stream().anyMatch(Step::leftStopped)),
                 packages.onlyIf(!work.commands().isEmpty()),
                 each ->
@@ -175,8 +172,9 @@ public record NodeUpgrade(
                 machines.updateDaemon(_ -> true),
                 members.undrain(moving),
                 each -> {
-                    if (planned.stream().map(Step::machine).allMatch(each::isSound)) {
-                        evacuation.awaitReturn(waiting);
+                    if (!drains.isEmpty()
+                            && planned.stream().map(Step::machine).allMatch(each::isSound)) {
+                        drains.getFirst().awaitReturn();
                     }
                 },
                 this::report);

@@ -9,7 +9,6 @@ import belt.operations.access.api.Apis;
 import belt.operations.access.api.MachineNodes;
 import belt.operations.applications.relocation.Forecast;
 import belt.operations.applications.relocation.Relocation;
-import belt.operations.membership.member.Evacuation;
 import belt.operations.membership.upgrade.PackageUpgrades.Newer;
 import belt.operations.workspace.cluster.OutcomeSummary;
 import belt.operations.workspace.plan.Phrase;
@@ -83,7 +82,7 @@ public record NodeUpgradePlan(
         }
 
         boolean interrupted() {
-            return Evacuation.isMarked(node);
+            return node.isInDrain();
         }
 
         /// Whether an earlier upgrade ended between the two halves of its reboot.
@@ -209,7 +208,7 @@ public record NodeUpgradePlan(
         var updates = new HashMap<String, Phrase>();
         for (Machine machine : machines) {
             NodeSummary node = byName.get(machine.name());
-            if (!named && node != null && isDown(node) && !node.operations().interruptsNode()) {
+            if (!named && node != null && isDown(node) && !node.isInterrupted()) {
                 obstacles.put(machine.name(), down(machine));
                 updates.put(machine.name(), PendingUpdates.UNKNOWN);
             }
@@ -292,11 +291,15 @@ public record NodeUpgradePlan(
     }
 
     private static boolean isLeftStopped(Machine machine, @Nullable NodeSummary node) {
-        return machine.state() == MachineState.STOPPED && node != null && Evacuation.isMarked(node);
+        return machine.state() == MachineState.STOPPED && node != null && node.isInDrain();
     }
 
     /// What becomes of the tasks that have to move, batch after batch.
-    public Relocation relocation(Apis apis, Waves.Pace pace) throws InterruptedException {
+    ///
+    /// @param afterManagers whether managers are upgraded first, so that the present leader need not be able to drain
+    /// @throws BeltException.Refused if the managers have to be upgraded first
+    public Relocation relocation(Apis apis, Waves.Pace pace, boolean afterManagers)
+            throws InterruptedException {
         if (steps.stream().noneMatch(Step::interrupts)) {
             return Relocation.NONE;
         }
@@ -311,7 +314,8 @@ public record NodeUpgradePlan(
                 groups.add(wave.stream().map(Step::node).toList());
             }
         }
-        return Forecast.of(client).inTurn(groups, Evacuation::availabilityAfter).resultOrDoubt();
+        Forecast forecast = Forecast.of(client).inTurn(groups, NodeSummary::availabilityAfterDrain);
+        return afterManagers ? forecast.resultOrDoubt() : forecast.result();
     }
 
     /// The plan, a line a node.

@@ -86,7 +86,7 @@ public record UpgradePlanner(
                 managers,
                 managers.steps().isEmpty() ? Relocation.NONE : managers.relocation(apis),
                 inPlace,
-                inPlace.relocation(apis, pace),
+                inPlace.relocation(apis, pace, !managers.steps().isEmpty()),
                 pace);
     }
 

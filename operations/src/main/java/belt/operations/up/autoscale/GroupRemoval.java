@@ -5,12 +5,13 @@ import belt.core.BeltException;
 import belt.core.Outcome;
 import belt.model.Availability;
 import belt.model.NodeOperations.Retirement;
+import belt.model.drain.Drain;
 import belt.operations.access.api.Apis;
 import belt.operations.access.api.DnsWithdrawer;
 import belt.operations.access.api.MachineNodes;
 import belt.operations.applications.relocation.Room;
 import belt.operations.machines.machine.MachineRemover;
-import belt.operations.membership.member.Evacuation;
+import belt.operations.membership.member.Drainer;
 import belt.operations.workspace.cluster.OperateProblem;
 import belt.operations.workspace.cluster.OutcomeSummary;
 import belt.operations.workspace.cluster.VanishedMachines;
@@ -28,7 +29,7 @@ import java.util.stream.Gatherers;
 public record GroupRemoval(
         Apis apis,
         GroupMembers members,
-        Evacuation evacuation,
+        Drainer drainer,
         DnsWithdrawer dns,
         MachineRemover remover,
         VanishedMachines vanished) {
@@ -119,7 +120,7 @@ public record GroupRemoval(
                 continue;
             }
             try {
-                evacuation.drain(batch);
+                drainer.drain(Drain.Purpose.DRAIN, batch);
             } catch (BeltException.StillRunning e) {
                 late.add(e);
                 going.removeAll(batch);
@@ -164,8 +165,7 @@ public record GroupRemoval(
         members.change(
                 nodes,
                 spec ->
-                        spec.changeOperations(
-                                        state -> state.withRetirement(null).withEvacuated(null))
+                        spec.changeOperations(state -> state.withRetirement(null))
                                 .withAvailability(Availability.ACTIVE));
     }
 }

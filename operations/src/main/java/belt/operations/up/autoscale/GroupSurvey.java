@@ -242,7 +242,7 @@ public final class GroupSurvey {
     }
 
     private static boolean isInOperation(NodeSummary node) {
-        return node.operations().interruptsNode();
+        return node.isInterrupted();
     }
 
     static boolean serves(NodeSummary node) {

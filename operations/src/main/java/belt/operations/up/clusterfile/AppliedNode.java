@@ -23,8 +23,12 @@ import java.util.stream.Stream;
 /// @param manager whether a file made it a manager
 /// @param labels names of the labels that a file set
 /// @param availability the availability that a file set
+/// @param departing whether `up` has paused the node in order to remove it, and may have had it drained since
 public record AppliedNode(
-        boolean manager, Set<String> labels, Optional<Availability> availability) {
+        boolean manager,
+        Set<String> labels,
+        Optional<Availability> availability,
+        boolean departing) {
     /// The node label that holds it.
     public static final String LABEL = "belt.yaml.applied";
 
@@ -33,7 +37,7 @@ public record AppliedNode(
     }
 
     public AppliedNode(boolean manager, Set<String> labels) {
-        this(manager, labels, Optional.empty());
+        this(manager, labels, Optional.empty(), false);
     }
 
     /// @param all a node's labels
@@ -46,7 +50,8 @@ public record AppliedNode(
                     Set.copyOf(json.texts("labels")),
                     Stream.of(Availability.values())
                             .filter(each -> Words.lower(each).equals(json.text("availability")))
-                            .findFirst());
+                            .findFirst(),
+                    json.flag("departing"));
         } catch (IOException _) {
             return new AppliedNode(false, Set.of()); // overwritten: nothing is known to be a file's
         }
@@ -54,7 +59,7 @@ public record AppliedNode(
 
     /// The spec with which a new worker of a group joins.
     public static NodeSpec initialSpec(ClusterFile.Machines group) {
-        var applied = new AppliedNode(false, group.labels().keySet(), group.availability());
+        var applied = new AppliedNode(false, group.labels().keySet(), group.availability(), false);
         return new NodeSpec(
                         "",
                         applied.writtenTo(group.labels()),
@@ -64,11 +69,21 @@ public record AppliedNode(
     }
 
     public AppliedNode withRole(boolean asManager) {
-        return new AppliedNode(asManager, labels, availability);
+        return new AppliedNode(asManager, labels, availability, departing);
     }
 
     public AppliedNode withAvailability(Optional<Availability> declared) {
-        return new AppliedNode(manager, labels, declared);
+        return new AppliedNode(manager, labels, declared, false);
+    }
+
+    public AppliedNode asDeparting() {
+        return new AppliedNode(manager, labels, Optional.of(Availability.PAUSE), true);
+    }
+
+    /// Whether the node has this availability because of `up`.
+    public boolean hasSet(Availability actual) {
+        return availability.equals(Optional.of(actual))
+                || (departing && actual == Availability.DRAIN);
     }
 
     /// The node's labels with the file's: those that the file set and no longer names are removed, all others stay.
@@ -83,7 +98,8 @@ public record AppliedNode(
         gone.removeAll(specified.keySet());
         merged.keySet().removeAll(gone);
         merged.putAll(specified);
-        return new AppliedNode(last.manager(), specified.keySet(), last.availability())
+        return new AppliedNode(
+                        last.manager(), specified.keySet(), last.availability(), last.departing())
                 .writtenTo(merged);
     }
 
@@ -102,6 +118,9 @@ public record AppliedNode(
             json.put(List.copyOf(labels.stream().sorted().toList()), "labels");
         }
         availability.ifPresent(value -> json.put(Words.lower(value), "availability"));
+        if (departing) {
+            json.put(true, "departing");
+        }
         written.put(LABEL, json.toString());
         return written;
     }

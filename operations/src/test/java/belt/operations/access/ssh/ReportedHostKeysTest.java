@@ -68,7 +68,8 @@ class ReportedHostKeysTest {
                         new NodeStatus(NodeState.READY, "", ""),
                         Membership.ACCEPTED,
                         null,
-                        new NodeSummary.Reported("", "", "", ""));
+                        new NodeSummary.Reported("", "", "", ""),
+                        null);
         var check =
                 new PinnedHostKeys(
                         WORKER,

@@ -11,9 +11,12 @@ import belt.http.swarm.node.LeaderGate;
 import belt.http.swarm.node.LocalNode;
 import belt.http.swarm.node.Lookup;
 import belt.http.swarm.node.Requests;
+import belt.model.Availability;
 import belt.model.Node;
 import belt.model.NodeId;
 import belt.model.NodeSpec;
+import belt.model.StoredResource;
+import belt.model.drain.Drain;
 import belt.spec.ApiError;
 import belt.spec.json.EchoMarkers;
 import belt.spec.json.NodeSpecJson;
@@ -116,15 +119,27 @@ public final class NodesApi {
 
     /// @param leader reached only on the leader: this node
     /// @param managers whether each of them can be reached
-    private record Standings(@Nullable NodeId leader, Map<NodeId, Boolean> managers) {
+    /// @param drained see {@link Drain#formerAvailabilities}
+    private record Standings(
+            @Nullable NodeId leader,
+            Map<NodeId, Boolean> managers,
+            Map<NodeId, Availability> drained) {
         NodeJson.Standing of(Node node) {
             boolean leads = node.id().equals(leader);
-            return new NodeJson.Standing(leads, leads || managers.getOrDefault(node.id(), false));
+            return new NodeJson.Standing(
+                    leads,
+                    leads || managers.getOrDefault(node.id(), false),
+                    drained.get(node.id()));
         }
     }
 
     private Standings standings(LocalNode.Standing.Leading cluster) {
-        return new Standings(local.facts().id(), cluster.control().managers());
+        List<StoredResource> drains =
+                cluster.store().read(view -> List.copyOf(view.resources(Drain.KIND)));
+        return new Standings(
+                local.facts().id(),
+                cluster.control().managers(),
+                Drain.formerAvailabilities(drains.stream().map(Drain.KIND::decode)));
     }
 
     private void inspect(

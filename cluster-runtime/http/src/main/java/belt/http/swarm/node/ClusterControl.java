@@ -29,6 +29,7 @@ import belt.model.StoredResource;
 import belt.model.Task;
 import belt.model.TaskId;
 import belt.model.Usage;
+import belt.model.drain.DrainRequest;
 import belt.model.health.ClusterProblem;
 import belt.model.health.ServiceVerdict;
 import belt.model.preview.Finding;
@@ -160,6 +161,15 @@ public interface ClusterControl {
     ///
     /// @param force even if it is READY
     void removeNode(NodeId id, boolean force);
+
+    /// Has no effect if a drain of this name exists.
+    void startDrain(DrainRequest request);
+
+    /// Ends a drain, and restores the availability of its nodes.
+    void cancelDrain(String name);
+
+    /// Ends the maintenance of nodes.
+    void releaseNodes(Set<NodeId> nodes);
 
     /// Accepts a waiting node; has no effect on an accepted one.
     void acceptNode(NodeId id);
