@@ -5,6 +5,7 @@ import belt.control.image.ImagePlatforms;
 import belt.control.ops.ClaimOps;
 import belt.control.ops.ClusterOps;
 import belt.control.ops.DataKeyOps;
+import belt.control.ops.DrainOps;
 import belt.control.ops.FileOps;
 import belt.control.ops.HandoverOps;
 import belt.control.ops.MirrorOps;
@@ -61,6 +62,7 @@ import belt.model.backup.VolumeHandover;
 import belt.model.deploy.DeploymentRequest;
 import belt.model.deploy.Report;
 import belt.model.deploy.WaitRequest;
+import belt.model.drain.DrainRequest;
 import belt.model.health.ClusterProblem;
 import belt.model.health.ServiceVerdict;
 import belt.model.preview.Finding;
@@ -87,6 +89,7 @@ public final class DaemonControl implements ClusterControl {
     private final ImagePlatforms platforms;
     private final DeploymentOps deployments;
     private final NodeOps nodes;
+    private final DrainOps drains;
     private final ClusterOps cluster;
     private final DataKeyOps dataKeys;
     private final TicketOps tickets;
@@ -107,6 +110,7 @@ public final class DaemonControl implements ClusterControl {
                         role.leader().flatMap(leader -> leader.images().findArchitecture(image)));
         this.deployments = new DeploymentOps(role.store(), role.raft());
         this.nodes = new NodeOps(role.store(), role.raft(), membership);
+        this.drains = new DrainOps(role.store(), role.raft(), role.clock());
         this.cluster = new ClusterOps(role.store(), role.raft(), role.cas());
         this.dataKeys = new DataKeyOps(role.store(), role.raft());
         this.tickets = new TicketOps(role.raft());
@@ -326,6 +330,21 @@ public final class DaemonControl implements ClusterControl {
     @Override
     public void removeNode(NodeId id, boolean force) {
         nodes.remove(id, force);
+    }
+
+    @Override
+    public void startDrain(DrainRequest request) {
+        drains.start(request);
+    }
+
+    @Override
+    public void cancelDrain(String name) {
+        drains.cancel(name);
+    }
+
+    @Override
+    public void releaseNodes(Set<NodeId> ids) {
+        drains.release(ids);
     }
 
     @Override
