@@ -379,9 +379,9 @@ public final class CannedApi implements AutoCloseable {
                     exchange,
                     200,
                     "prefix=".equals(exchange.getRequestURI().getQuery()) ? "[]" : lastDrain);
-        return;
-}
-// Commands then use the local directory alone, and the docker CLI.
+            return;
+        }
+        // Commands then use the local directory alone, and the docker CLI.
         if (path.startsWith("/belt/v1/mirror") || path.startsWith("/belt/v1/containers/")) {
             reply(exchange, 404, "{\"message\":\"page not found\"}");
         } else if (path.equals("/belt/v1/sessions/query")) {

@@ -70,7 +70,6 @@ import belt.operations.workspace.invocation.Invocation;
 import belt.operations.workspace.plan.Exclusive;
 import belt.operations.workspace.state.ClusterState;
 import belt.provision.neighbour.SiteCarriers;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
@@ -443,7 +442,10 @@ public final class MembershipWiring {
     }
 
     public List<LeaderOperations> leaderOperations() {
-        return List.of(new ApplicationsWiring(context).deploymentOperations(), new DataWiring(context).handoverOperations(), new DrainOperations(access.apis(), drainer(), context.environment().clock()));
+        return List.of(
+                new ApplicationsWiring(context).deploymentOperations(),
+                new DataWiring(context).handoverOperations(),
+                new DrainOperations(access.apis(), drainer(), context.environment().clock()));
     }
 
     public OpenCreates openCreates() {

@@ -4,12 +4,18 @@ import belt.client.ClusterClient;
 import belt.client.NodeVerdict;
 import belt.client.ServiceSummary;
 import belt.client.TaskSummary;
+import belt.model.Meta;
+import belt.model.NodeId;
 import belt.model.NodeState;
 import belt.model.RestartCondition;
+import belt.model.ServiceId;
 import belt.model.ServiceMode;
+import belt.model.Task;
+import belt.model.TaskId;
 import belt.model.TaskState;
 import belt.model.health.ServiceFacts;
 import belt.model.health.ServiceVerdict;
+import belt.model.health.TaskHistory;
 import belt.operations.access.api.NodeIndex;
 import java.time.Instant;
 import java.util.Comparator;
@@ -20,7 +26,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/// The tasks of a service at one poll, counted by slot.
+/// The tasks of a service as `belt why` reads them, counted by slot.
 ///
 /// @param bySlot the current task of each slot
 /// @param wanted the number of slots; -1 while the leader has not evaluated the nodes for a global service
@@ -47,7 +53,7 @@ public record ServiceTasks(
     }
 
     /// For a service that is not global.
-    static ServiceTasks of(ServiceSummary service, TaskSummary.Sample sample) {
+    private static ServiceTasks of(ServiceSummary service, TaskSummary.Sample sample) {
         var bySlot = new HashMap<String, TaskSummary>();
         sample.tasks()
                 .forEach(task -> bySlot.merge(TaskName.slotOf(task), task, ServiceTasks::current));
@@ -95,7 +101,7 @@ public record ServiceTasks(
     }
 
     /// A new leader places no tasks on nodes that have not connected to it yet.
-    static boolean awaitsNodes(NodeIndex nodes) {
+    private static boolean awaitsNodes(NodeIndex nodes) {
         return nodes.all().stream()
                 .anyMatch(node -> node.state() == NodeState.UNKNOWN && !node.waits());
     }
@@ -107,16 +113,53 @@ public record ServiceTasks(
                 .collect(Collectors.toSet());
     }
 
-    /// The verdict from this poll alone.
+    /// The verdict from these tasks alone.
     public ServiceVerdict verdict(Instant now) {
         // The sample of a large job may contain a failed task but not its successful retry.
         boolean completed =
                 service.spec().mode() instanceof ServiceMode.ReplicatedJob job
                         && service.completed() >= job.totalCompletions();
-        return completed ? ServiceVerdict.HEALTHY : new ServiceWatch().observe(this, now);
+        return completed ? ServiceVerdict.HEALTHY : facts(now).verdict(now);
     }
 
-    ServiceFacts.Counts counts() {
+    private ServiceFacts facts(Instant now) {
+        var history = new TaskHistory();
+        sample.tasks().stream()
+                .filter(task -> task.desired() != TaskState.REMOVE)
+                .sorted(Comparator.comparing(TaskSummary::createdAt))
+                .forEach(task -> history.add(service.spec(), toTask(task)));
+        ServiceFacts.Counts counts = counts();
+        return new ServiceFacts(
+                service.spec(),
+                service.jobIteration(),
+                service.updateStatus().orElse(null),
+                wanted < 0 ? 1 : wanted - completed(),
+                counts,
+                bySlot.values().stream()
+                        .anyMatch(task ->
+                                task.state() == TaskState.SHUTDOWN
+                                        || (task.desired() == TaskState.SHUTDOWN
+                                                && !TaskHistory.ENDED.contains(task.state()))),
+                history.pendingReason(counts.pending()),
+                history.failures(service.spec(), now, _ -> false),
+                history.unhealthy());
+    }
+
+    private static Task toTask(TaskSummary task) {
+        return new Task(
+                new TaskId(task.id()),
+                0,
+                new Meta(0, task.createdAt(), task.status().at()),
+                new ServiceId(task.serviceId()),
+                0,
+                task.slot(),
+                task.nodeId().isEmpty() ? null : new NodeId(task.nodeId()),
+                task.status(),
+                task.desired(),
+                task.jobIteration());
+    }
+
+    private ServiceFacts.Counts counts() {
         return new ServiceFacts.Counts(
                 count(state -> state.before(TaskState.ASSIGNED)),
                 count(state -> state.after(TaskState.PENDING) && state.before(TaskState.RUNNING)),
@@ -142,7 +185,7 @@ public record ServiceTasks(
     }
 
     /// The slots whose task has exited with code 0 and does not need a restart.
-    long completed() {
+    private long completed() {
         if (service.spec().task().restart().conditionOrDefault() == RestartCondition.ANY) {
             return 0;
         }
@@ -152,61 +195,5 @@ public record ServiceTasks(
                                 task.state() == TaskState.COMPLETE
                                         && task.desired() != TaskState.REMOVE)
                         .count();
-    }
-
-    /// The slots in which the cluster is starting or replacing a task.
-    List<String> slotsUnderWay() {
-        return bySlot.values().stream()
-                .filter(task -> isWanted(task.desired()) && !task.running())
-                .filter(task ->
-                        task.state() != TaskState.PENDING || task.status().error().isEmpty())
-                .map(TaskName::slotOf)
-                .toList();
-    }
-
-    boolean isUnhealthy(String slot) {
-        TaskSummary task = bySlot.get(slot);
-        return task != null && task.status().unhealthy();
-    }
-
-    /// Whether the task of every slot is running, or has exited and is not restarted.
-    boolean haveAllStarted() {
-        long crashed =
-                bySlot.values().stream()
-                        .filter(task -> task.state() == TaskState.FAILED && task.status().exited())
-                        .count();
-        return wanted >= 0
-                && slotsUnderWay().isEmpty()
-                && counts().pending() == 0
-                && running() + completed() + crashed >= wanted;
-    }
-
-    /// Whether an update is in progress and has not reached every slot.
-    boolean hasSlotsToUpdate() {
-        ServiceFacts.Counts counts = counts();
-        return service.isUpdating() && counts.live() + counts.stranded() + completed() < wanted;
-    }
-
-    boolean isComplete() {
-        return running() + completed() == wanted;
-    }
-
-    /// When the youngest running task started.
-    Instant runningSince() {
-        return bySlot.values().stream()
-                .filter(TaskSummary::running)
-                .map(task -> task.status().at())
-                .max(Comparator.naturalOrder())
-                .orElse(Instant.EPOCH);
-    }
-
-    String text() {
-        // The slots of a global service lack the nodes that its update has not reached.
-        long total = service.spec().global() && service.isUpdating() ? service.desired() : 0;
-        return running()
-                + " of "
-                + Math.max(total, wanted)
-                + " tasks running"
-                + (completed() == 0 ? "" : ", " + completed() + " completed");
     }
 }
