@@ -41,7 +41,7 @@ import belt.model.backup.BackupEvent;
 import belt.model.backup.BackupScope;
 import belt.model.backup.BackupStatus;
 import belt.model.backup.VolumeSnapshot;
-import belt.model.deploy.DeploymentRequest;
+import belt.model.deploy.request.DeploymentRequest;
 import belt.model.setting.BackupSettings;
 import belt.model.setting.Claims;
 import belt.model.setting.RecoveryPolicy;

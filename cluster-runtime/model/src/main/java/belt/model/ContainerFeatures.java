@@ -1,7 +1,7 @@
 package belt.model;
 
 import belt.core.BeltException;
-import belt.model.deploy.DeploymentRequest;
+import belt.model.deploy.request.DeploymentRequest;
 import belt.model.image.FileIndex;
 import belt.model.setting.RunState;
 import java.lang.reflect.RecordComponent;

@@ -24,9 +24,9 @@ import belt.operations.applications.project.DeployedProject;
 import belt.operations.applications.project.OneOff;
 import belt.operations.applications.project.ProjectRemoval;
 import belt.operations.applications.project.RemovalScope;
+import belt.operations.applications.service.DeploymentProblem;
 import belt.operations.applications.stack.AnonymousVolumes;
 import belt.operations.applications.stack.LiveStack;
-import belt.operations.applications.stack.StackProblem;
 import belt.operations.applications.stack.TagRecorder;
 import belt.operations.data.DataWiring;
 import belt.operations.data.volume.VolumeDeletion;
@@ -305,7 +305,7 @@ final class ComposeDown implements Command {
     private int undoAdoption(Call call, String name, Adopter adopter) throws InterruptedException {
         if (call.has(volumes) || !call.arguments().isEmpty()) {
             throw new BeltException.Refused(
-                            StackProblem.ADOPTION,
+                            DeploymentProblem.ADOPTION,
                             "the adoption of project "
                                     + name
                                     + " is unfinished, so it can only be resumed or undone as a whole")

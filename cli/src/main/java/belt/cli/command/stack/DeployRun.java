@@ -18,9 +18,9 @@ import belt.operations.applications.deploy.Deployment;
 import belt.operations.applications.deploy.DeploymentPorts;
 import belt.operations.applications.deploy.DeploymentWait;
 import belt.operations.applications.deploy.Submission;
+import belt.operations.applications.service.DeploymentProblem;
 import belt.operations.applications.stack.ImageLogins;
 import belt.operations.applications.stack.StackPlan;
-import belt.operations.applications.stack.StackProblem;
 import belt.operations.applications.stack.StackSpec;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.invocation.Risk;
@@ -141,7 +141,7 @@ public final class DeployRun {
             try {
                 return deployment.run();
             } catch (BeltException.Conflict e) {
-                if (e.code() != StackProblem.OUTDATED
+                if (e.code() != DeploymentProblem.OUTDATED
                         || PlanReview.CURRENT.isBound()
                         || attempt == Deployment.MAX_ATTEMPTS) {
                     throw e;

@@ -15,11 +15,12 @@ import belt.model.NodeState;
 import belt.model.ResourceChange;
 import belt.model.StoredResource;
 import belt.model.TypedResource;
+import belt.model.deploy.DeploymentKind;
 import belt.model.deploy.DeploymentPart;
-import belt.model.deploy.DeploymentRequest;
 import belt.model.deploy.DeploymentState;
-import belt.model.deploy.DeploymentStep;
 import belt.model.deploy.Failure;
+import belt.model.deploy.request.DeploymentRequest;
+import belt.model.deploy.request.DeploymentStep;
 import belt.model.image.ClusterImage;
 import belt.store.Action;
 import belt.store.ChangeAuthor;
@@ -98,8 +99,8 @@ public final class DeploymentOps {
             return List.of(slice);
         }
         boolean attributed =
-                request.kind() == DeploymentRequest.Kind.ROLLBACK
-                        || (request.kind() != DeploymentRequest.Kind.REMOVAL
+                request.kind() == DeploymentKind.ROLLBACK
+                        || (request.kind() != DeploymentKind.REMOVAL
                                 && request.steps().stream()
                                         .anyMatch(DeploymentStep.StoreReleases.class::isInstance));
         var header =

@@ -5,13 +5,14 @@ import belt.control.wait.Lines;
 import belt.control.wait.Wait;
 import belt.core.BeltException;
 import belt.model.Deployment;
-import belt.model.deploy.DeploymentRequest;
+import belt.model.deploy.DeploymentKind;
 import belt.model.deploy.DeploymentState;
-import belt.model.deploy.DeploymentStep;
 import belt.model.deploy.Expectation;
 import belt.model.deploy.Failure;
 import belt.model.deploy.Report;
 import belt.model.deploy.TimeLimit;
+import belt.model.deploy.request.DeploymentRequest;
+import belt.model.deploy.request.DeploymentStep;
 import belt.store.Action;
 import belt.store.ChangeAuthor;
 import belt.store.Proposer;
@@ -128,9 +129,7 @@ final class DeploymentRun {
 
     private Deployment identity(DeploymentState state) {
         return new Deployment(
-                state.header().stack(),
-                id,
-                state.header().kind() == DeploymentRequest.Kind.ROLLBACK);
+                state.header().stack(), id, state.header().kind() == DeploymentKind.ROLLBACK);
     }
 
     private boolean attempt(StateWriter writer) throws InterruptedException {
@@ -370,9 +369,8 @@ final class DeploymentRun {
 
     /// A deployment that never got its turn has changed nothing, and one whose services are rolled back or removed afterward has not failed.
     private static boolean spoilsRelease(DeploymentState state, Failure failure) {
-        DeploymentRequest.Kind kind = state.header().kind();
-        return (kind == DeploymentRequest.Kind.DEPLOYMENT
-                        || kind == DeploymentRequest.Kind.ROLLBACK)
+        DeploymentKind kind = state.header().kind();
+        return (kind == DeploymentKind.DEPLOYMENT || kind == DeploymentKind.ROLLBACK)
                 && !state.header().stack().isEmpty()
                 && switch (failure.kind()) {
                     case OUTDATED, MIGRATING -> false;

@@ -8,7 +8,7 @@ import belt.model.NodeState;
 import belt.model.Service;
 import belt.model.ServiceSpec;
 import belt.model.deploy.DeploymentState;
-import belt.model.deploy.DeploymentStep;
+import belt.model.deploy.request.DeploymentStep;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

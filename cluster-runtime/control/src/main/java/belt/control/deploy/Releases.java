@@ -6,7 +6,7 @@ import belt.model.Edit;
 import belt.model.PastChange;
 import belt.model.Service;
 import belt.model.ServiceSpec;
-import belt.model.deploy.DeploymentRequest;
+import belt.model.deploy.request.DeploymentRequest;
 import belt.model.state.StackReleases;
 import belt.store.Action;
 import belt.store.View;

@@ -2,9 +2,10 @@ package belt.control.deploy;
 
 import belt.control.wait.JobRun;
 import belt.model.TypedResource;
-import belt.model.deploy.DeploymentRequest;
+import belt.model.deploy.DeploymentKind;
 import belt.model.deploy.DeploymentState;
 import belt.model.deploy.Failure;
+import belt.model.deploy.request.DeploymentRequest;
 import belt.store.Action;
 import belt.store.View;
 import java.util.Comparator;
@@ -19,7 +20,7 @@ record Turns(View view, String id, DeploymentState state, DeploymentRequest requ
 
     /// The other deployments of the stack that are waiting for their turn or have it. A rollback or removal also ends a verification.
     private List<TypedResource<DeploymentState>> rivals() {
-        return request.kind() == DeploymentRequest.Kind.OTHER
+        return request.kind() == DeploymentKind.OTHER
                 ? List.of()
                 : view.resources(DeploymentState.KIND).stream()
                         .map(DeploymentState.KIND::typed)
@@ -28,8 +29,7 @@ record Turns(View view, String id, DeploymentState state, DeploymentRequest requ
                                         && other.value().header().stack().equals(request.stack()))
                         .filter(other ->
                                 !other.value().hasEnded()
-                                        && other.value().header().kind()
-                                                != DeploymentRequest.Kind.OTHER)
+                                        && other.value().header().kind() != DeploymentKind.OTHER)
                         .filter(other ->
                                 takesOver()
                                         || other.value().phase() != DeploymentState.Phase.VERIFYING)
@@ -44,8 +44,8 @@ record Turns(View view, String id, DeploymentState state, DeploymentRequest requ
     }
 
     boolean takesOver() {
-        return request.kind() == DeploymentRequest.Kind.ROLLBACK
-                || request.kind() == DeploymentRequest.Kind.REMOVAL;
+        return request.kind() == DeploymentKind.ROLLBACK
+                || request.kind() == DeploymentKind.REMOVAL;
     }
 
     /// The actions with which a rollback or removal stops the deployments before it.

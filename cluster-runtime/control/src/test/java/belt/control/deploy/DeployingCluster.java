@@ -14,11 +14,12 @@ import belt.model.RelayedQuery;
 import belt.model.Service;
 import belt.model.TaskState;
 import belt.model.deploy.AdoptionOrder;
-import belt.model.deploy.DeploymentRequest;
+import belt.model.deploy.DeploymentKind;
 import belt.model.deploy.DeploymentState;
-import belt.model.deploy.DeploymentStep;
 import belt.model.deploy.Expectation;
 import belt.model.deploy.TimeLimit;
+import belt.model.deploy.request.DeploymentRequest;
+import belt.model.deploy.request.DeploymentStep;
 import belt.model.image.ClusterImage;
 import belt.model.state.StackReleases;
 import belt.pki.ClusterCa;
@@ -113,10 +114,7 @@ final class DeployingCluster implements NodeSessions {
     }
 
     /// @return the deployment's ID
-    String submit(
-            DeploymentRequest.Kind kind,
-            List<DeploymentStep> steps,
-            List<Expectation> verification) {
+    String submit(DeploymentKind kind, List<DeploymentStep> steps, List<Expectation> verification) {
         String id = "d" + ++submitted;
         ops().submit(
                         new DeploymentRequest(
@@ -124,9 +122,7 @@ final class DeployingCluster implements NodeSessions {
                                 "shop",
                                 kind,
                                 basis(),
-                                kind == DeploymentRequest.Kind.DEPLOYMENT
-                                        ? List.of("migrate")
-                                        : List.of(),
+                                kind == DeploymentKind.DEPLOYMENT ? List.of("migrate") : List.of(),
                                 steps,
                                 verification,
                                 LIMIT),

@@ -16,27 +16,27 @@ import belt.model.Service;
 import belt.model.ServiceMode;
 import belt.model.ServiceSpec;
 import belt.model.deploy.AdoptionOrder;
+import belt.model.deploy.DeploymentKind;
 import belt.model.deploy.DeploymentPart;
-import belt.model.deploy.DeploymentRequest.Kind;
 import belt.model.deploy.DeploymentState;
-import belt.model.deploy.DeploymentStep;
-import belt.model.deploy.DeploymentStep.Await;
-import belt.model.deploy.DeploymentStep.BeginAdoption;
-import belt.model.deploy.DeploymentStep.CommitAdoption;
-import belt.model.deploy.DeploymentStep.CreateFile;
-import belt.model.deploy.DeploymentStep.CreateNetwork;
-import belt.model.deploy.DeploymentStep.CreateService;
-import belt.model.deploy.DeploymentStep.FinishAdoption;
-import belt.model.deploy.DeploymentStep.FinishRelease;
-import belt.model.deploy.DeploymentStep.OrderNode;
-import belt.model.deploy.DeploymentStep.RemoveService;
-import belt.model.deploy.DeploymentStep.ReplaceNetwork;
-import belt.model.deploy.DeploymentStep.ReserveClaim;
-import belt.model.deploy.DeploymentStep.StoreReleases;
-import belt.model.deploy.DeploymentStep.UpdateService;
 import belt.model.deploy.Expectation;
 import belt.model.deploy.Expectation.Goal;
 import belt.model.deploy.Failure;
+import belt.model.deploy.request.DeploymentStep;
+import belt.model.deploy.request.DeploymentStep.Await;
+import belt.model.deploy.request.DeploymentStep.BeginAdoption;
+import belt.model.deploy.request.DeploymentStep.CommitAdoption;
+import belt.model.deploy.request.DeploymentStep.CreateFile;
+import belt.model.deploy.request.DeploymentStep.CreateNetwork;
+import belt.model.deploy.request.DeploymentStep.CreateService;
+import belt.model.deploy.request.DeploymentStep.FinishAdoption;
+import belt.model.deploy.request.DeploymentStep.FinishRelease;
+import belt.model.deploy.request.DeploymentStep.OrderNode;
+import belt.model.deploy.request.DeploymentStep.RemoveService;
+import belt.model.deploy.request.DeploymentStep.ReplaceNetwork;
+import belt.model.deploy.request.DeploymentStep.ReserveClaim;
+import belt.model.deploy.request.DeploymentStep.StoreReleases;
+import belt.model.deploy.request.DeploymentStep.UpdateService;
 import belt.model.state.OpenAdoption;
 import belt.model.state.StackReleases;
 import belt.pki.ClusterCa;
@@ -120,7 +120,10 @@ class DeploymentsTest {
     }
 
     private static String deploy(
-            DeployingCluster shop, Kind kind, List<DeploymentStep> steps, String... verified) {
+            DeployingCluster shop,
+            DeploymentKind kind,
+            List<DeploymentStep> steps,
+            String... verified) {
         var all = new ArrayList<>(steps);
         all.addFirst(release(shop));
         all.add(new FinishRelease(shop.nextId()));
@@ -166,11 +169,11 @@ class DeploymentsTest {
     private static String submit(DeployingCluster shop, Change change, int replicas) {
         if (change == Change.ADOPTION || change == Change.FAILING_ADOPTION) {
             return shop.submit(
-                    Kind.DEPLOYMENT,
+                    DeploymentKind.DEPLOYMENT,
                     adoption(shop, change == Change.ADOPTION ? "app:1" : "broken", replicas),
                     List.of());
         }
-        shop.finish(deploy(shop, Kind.DEPLOYMENT, creation("app:1", replicas), "web"));
+        shop.finish(deploy(shop, DeploymentKind.DEPLOYMENT, creation("app:1", replicas), "web"));
         DeploymentStep web =
                 update(
                         shop,
@@ -220,7 +223,10 @@ class DeploymentsTest {
                                     web);
                 };
         return deploy(
-                shop, change == Change.ROLLBACK ? Kind.ROLLBACK : Kind.DEPLOYMENT, steps, "web");
+                shop,
+                change == Change.ROLLBACK ? DeploymentKind.ROLLBACK : DeploymentKind.DEPLOYMENT,
+                steps,
+                "web");
     }
 
     /// Everything that does not depend on IDs and times.
@@ -328,7 +334,7 @@ class DeploymentsTest {
 
     private String startMigration() {
         shop.completesJobs = false;
-        String id = deploy(shop, Kind.DEPLOYMENT, creation("app:1", 1));
+        String id = deploy(shop, DeploymentKind.DEPLOYMENT, creation("app:1", 1));
         while (shop.find("migrate").isEmpty()) {
             assertThat(shop.state(id).hasEnded()).isFalse();
             shop.pass(Duration.ofSeconds(1));
@@ -342,7 +348,7 @@ class DeploymentsTest {
         String second =
                 deploy(
                         shop,
-                        Kind.DEPLOYMENT,
+                        DeploymentKind.DEPLOYMENT,
                         List.of(new CreateService(service("web", "app:2", 1))));
         shop.pass(Duration.ofMinutes(1));
         shop.pass(Duration.ofMinutes(1));
@@ -402,14 +408,17 @@ class DeploymentsTest {
 
     @Test
     void aRollbackEndsTheVerificationOfWhatItReverts() {
-        String id = deploy(shop, Kind.DEPLOYMENT, creation("app:1", 1), "web");
+        String id = deploy(shop, DeploymentKind.DEPLOYMENT, creation("app:1", 1), "web");
         while (shop.state(id).phase() != DeploymentState.Phase.VERIFYING) {
             assertThat(shop.state(id).hasEnded()).isFalse();
             shop.pass(Duration.ofMillis(100));
         }
 
         String rollback =
-                deploy(shop, Kind.ROLLBACK, List.of(update(shop, service("web", "app:0", 1))));
+                deploy(
+                        shop,
+                        DeploymentKind.ROLLBACK,
+                        List.of(update(shop, service("web", "app:0", 1))));
 
         assertThat(shop.finish(rollback).failure()).isNull();
         assertThat(shop.finish(id).failure())
@@ -419,7 +428,7 @@ class DeploymentsTest {
 
     @Test
     void secretsAreNeverStoredInPlainText() throws IOException {
-        deploy(shop, Kind.DEPLOYMENT, creation("app:1", 1));
+        deploy(shop, DeploymentKind.DEPLOYMENT, creation("app:1", 1));
         var snapshot = new ByteArrayOutputStream();
 
         shop.cluster.store.save(snapshot);
@@ -431,7 +440,7 @@ class DeploymentsTest {
 
     @Test
     void recordsAreDeletedAfterAnHour() {
-        shop.finish(deploy(shop, Kind.DEPLOYMENT, List.of(secret("key", 60))));
+        shop.finish(deploy(shop, DeploymentKind.DEPLOYMENT, List.of(secret("key", 60))));
 
         shop.pass(Duration.ofMinutes(61));
         shop.pass(Duration.ofSeconds(1));

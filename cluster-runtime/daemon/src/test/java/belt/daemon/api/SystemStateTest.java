@@ -24,11 +24,12 @@ import belt.model.NetworkAttachmentConfig;
 import belt.model.NetworkSpec;
 import belt.model.ServiceSpec;
 import belt.model.TypedResource;
+import belt.model.deploy.DeploymentKind;
 import belt.model.deploy.DeploymentPart;
-import belt.model.deploy.DeploymentRequest;
 import belt.model.deploy.DeploymentState;
-import belt.model.deploy.DeploymentStep;
 import belt.model.deploy.TimeLimit;
+import belt.model.deploy.request.DeploymentRequest;
+import belt.model.deploy.request.DeploymentStep;
 import belt.model.route.ProxyLabels;
 import belt.model.state.AcmeOrder;
 import belt.model.state.AutoscalerCredentials;
@@ -330,7 +331,7 @@ class SystemStateTest {
                         new DeploymentRequest(
                                 "d1",
                                 "shop",
-                                DeploymentRequest.Kind.DEPLOYMENT,
+                                DeploymentKind.DEPLOYMENT,
                                 null,
                                 List.of(),
                                 List.of(new DeploymentStep.CreateService(web), step),

@@ -4,7 +4,7 @@ import belt.model.ResourceAccess;
 import belt.model.ResourceType;
 import java.util.List;
 
-/// A slice of an encoded {@link DeploymentRequest}, which is the resource's secret content. Its name is the deployment's ID, a dot, and
+/// A slice of an encoded request, which is the resource's secret content. Its name is the deployment's ID, a dot, and
 /// the number of the slice.
 ///
 /// @param images the cluster's own images that the steps need, which must not be collected; only the first part lists them

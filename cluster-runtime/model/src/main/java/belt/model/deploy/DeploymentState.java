@@ -39,7 +39,7 @@ public record DeploymentState(
     /// @param incarnation that of the cluster at submission; empty if it was never restored from a backup
     public record Header(
             String stack,
-            DeploymentRequest.Kind kind,
+            DeploymentKind kind,
             String who,
             String command,
             long order,

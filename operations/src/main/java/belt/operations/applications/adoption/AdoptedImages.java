@@ -9,8 +9,8 @@ import belt.model.image.AdoptedTag;
 import belt.model.image.ClusterImage;
 import belt.operations.applications.image.BuiltImages;
 import belt.operations.applications.image.ImageDelivery;
+import belt.operations.applications.service.DeploymentProblem;
 import belt.operations.applications.stack.ServiceStep;
-import belt.operations.applications.stack.StackProblem;
 import belt.operations.applications.stack.StackSpec;
 import belt.operations.applications.stack.StackStep;
 import belt.operations.workspace.invocation.Reporter;
@@ -82,7 +82,7 @@ public record AdoptedImages(Map<String, BuiltImages.Built> byService) {
                         });
         if (!pushed.digest().equals(image.digest())) {
             throw new BeltException.OperationFailed(
-                    StackProblem.ADOPTION,
+                    DeploymentProblem.ADOPTION,
                     "cannot copy image %s to a manager: the engine exported image %s instead"
                             .formatted(
                                     ClusterImage.shortId(image.digest()),

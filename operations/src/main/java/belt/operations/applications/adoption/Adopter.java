@@ -6,19 +6,19 @@ import belt.model.Dialect;
 import belt.model.NodeId;
 import belt.model.ServiceSpec;
 import belt.model.deploy.AdoptionOrder;
-import belt.model.deploy.DeploymentStep;
 import belt.model.deploy.Expectation;
+import belt.model.deploy.request.DeploymentStep;
 import belt.model.state.OpenAdoption;
 import belt.operations.access.api.Apis;
 import belt.operations.applications.image.ImageDelivery;
 import belt.operations.applications.project.OneOff;
+import belt.operations.applications.service.DeploymentProblem;
 import belt.operations.applications.stack.LiveStack;
 import belt.operations.applications.stack.NetworkStep;
 import belt.operations.applications.stack.Ownership;
 import belt.operations.applications.stack.ReleaseStep;
 import belt.operations.applications.stack.ServiceStep;
 import belt.operations.applications.stack.StackPlan;
-import belt.operations.applications.stack.StackProblem;
 import belt.operations.applications.stack.StackRun;
 import belt.operations.applications.stack.StackStep;
 import belt.operations.workspace.invocation.Reporter;
@@ -49,7 +49,7 @@ public record Adopter(Apis apis, ImageDelivery delivery, Reporter out) {
                 && LiveStack.of(manager()).of(plan.stack()).services().isEmpty()
                 && ExistingProject.exists(manager(), plan.stack(), plan.services().toList(), out)) {
             throw new BeltException.Conflict(
-                            StackProblem.OUTDATED,
+                            DeploymentProblem.OUTDATED,
                             "Docker Compose already has project " + plan.stack() + " on a node")
                     .withRemedy("belt up");
         }

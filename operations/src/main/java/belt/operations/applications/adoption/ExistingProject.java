@@ -18,6 +18,7 @@ import belt.model.state.CompletedAdoption;
 import belt.model.state.OpenAdoption;
 import belt.operations.access.api.VolumeSurvey;
 import belt.operations.applications.bind.AdoptedBinds;
+import belt.operations.applications.service.DeploymentProblem;
 import belt.operations.applications.service.ServiceProblem;
 import belt.operations.applications.stack.AnonymousVolumes;
 import belt.operations.applications.stack.LiveStack;
@@ -388,7 +389,7 @@ public record ExistingProject(String name, NodeSummary node, List<ComposeContain
 
     BeltException refusal(String reason) {
         return new BeltException.Refused(
-                StackProblem.ADOPTION,
+                DeploymentProblem.ADOPTION,
                 "cannot adopt project %s on %s: %s".formatted(name, node.hostname(), reason));
     }
 }

@@ -1,17 +1,17 @@
 package belt.operations.applications.deploy;
 
 import belt.core.BeltException;
-import belt.model.deploy.DeploymentRequest;
 import belt.model.deploy.Expectation;
+import belt.model.deploy.request.DeploymentRequest;
 import belt.model.exposure.Entrances;
 import belt.model.preview.Preview;
 import belt.operations.access.api.Apis;
 import belt.operations.applications.adoption.Adopter;
 import belt.operations.applications.adoption.Adoption;
+import belt.operations.applications.service.DeploymentProblem;
 import belt.operations.applications.stack.NetworkStep;
 import belt.operations.applications.stack.RouteExposure;
 import belt.operations.applications.stack.StackPlan;
-import belt.operations.applications.stack.StackProblem;
 import belt.operations.applications.stack.StackRun;
 import belt.operations.workspace.invocation.Risk;
 import belt.operations.workspace.invocation.Risks;
@@ -127,7 +127,7 @@ public final class Deployment {
                 }
                 return;
             } catch (BeltException.Conflict e) {
-                if (e.code() != StackProblem.OUTDATED
+                if (e.code() != DeploymentProblem.OUTDATED
                         || !plan.isRemoval()
                         || attempt == MAX_ATTEMPTS) {
                     throw e;

@@ -4,9 +4,9 @@ import belt.client.ClientProblem;
 import belt.core.BeltException;
 import belt.core.CoreProblem;
 import belt.model.TypedResource;
-import belt.model.deploy.DeploymentRequest;
 import belt.model.deploy.DeploymentState;
 import belt.model.deploy.Failure;
+import belt.model.deploy.request.DeploymentRequest;
 import belt.model.state.OpenAdoption;
 import belt.model.state.OperationRecord;
 import belt.operations.Progress;
@@ -14,8 +14,8 @@ import belt.operations.access.api.Apis;
 import belt.operations.access.api.LeaderOperations;
 import belt.operations.access.api.Polling;
 import belt.operations.applications.service.Convergence;
+import belt.operations.applications.service.DeploymentProblem;
 import belt.operations.applications.service.LeaderReports;
-import belt.operations.applications.stack.StackProblem;
 import belt.operations.workspace.invocation.Reporter;
 import java.util.Comparator;
 import java.util.List;
@@ -134,7 +134,7 @@ public record DeploymentOperations(
         TypedResource<DeploymentState> stored = require(id);
         if (stored.value().hasEnded()) {
             throw new BeltException.Refused(
-                            StackProblem.CONCURRENT, "operation " + id + " has already ended")
+                            DeploymentProblem.CONCURRENT, "operation " + id + " has already ended")
                     .withRemedy("belt op attach " + id);
         }
         return stored;

@@ -2,11 +2,11 @@ package belt.operations.applications.deploy;
 
 import belt.core.BeltException;
 import belt.core.CoreProblem;
-import belt.model.deploy.DeploymentRequest;
 import belt.model.deploy.DeploymentState;
 import belt.model.deploy.Expectation;
 import belt.model.deploy.Failure;
 import belt.model.deploy.Report;
+import belt.model.deploy.request.DeploymentRequest;
 import belt.operations.Progress;
 import belt.operations.applications.project.OneOff;
 import belt.operations.applications.service.Convergence;

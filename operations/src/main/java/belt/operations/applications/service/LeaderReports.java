@@ -11,7 +11,6 @@ import belt.model.deploy.Report;
 import belt.operations.Progress;
 import belt.operations.access.api.Apis;
 import belt.operations.access.api.Polling;
-import belt.operations.applications.stack.StackProblem;
 import belt.operations.workspace.invocation.Reporter;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -150,12 +149,12 @@ public final class LeaderReports {
             case UPDATE_PAUSED ->
                     new BeltException.OperationFailed(ServiceProblem.UPDATE_PAUSED, message);
             case TIMED_OUT -> new BeltException.StillRunning(CoreProblem.DEADLINE, message);
-            case OUTDATED -> new BeltException.Conflict(StackProblem.OUTDATED, message);
-            case CONCURRENT -> new BeltException.Conflict(StackProblem.CONCURRENT, message);
-            case MIGRATING -> new BeltException.Conflict(StackProblem.MIGRATING, message);
-            case CANCELED -> new BeltException.Conflict(StackProblem.CANCELED, message);
+            case OUTDATED -> new BeltException.Conflict(DeploymentProblem.OUTDATED, message);
+            case CONCURRENT -> new BeltException.Conflict(DeploymentProblem.CONCURRENT, message);
+            case MIGRATING -> new BeltException.Conflict(DeploymentProblem.MIGRATING, message);
+            case CANCELED -> new BeltException.Conflict(DeploymentProblem.CANCELED, message);
             case VOLUME_MOVING -> new BeltException.Conflict(ServiceProblem.VOLUME_MOVING, message);
-            case CANNOT_ADOPT -> new BeltException.Refused(StackProblem.ADOPTION, message);
+            case CANNOT_ADOPT -> new BeltException.Refused(DeploymentProblem.ADOPTION, message);
         };
     }
 

@@ -4,7 +4,7 @@ import belt.client.ClaimSummary;
 import belt.client.NodeSummary;
 import belt.model.NodeId;
 import belt.model.ServiceVolumes;
-import belt.model.deploy.DeploymentStep;
+import belt.model.deploy.request.DeploymentStep;
 import belt.model.placement.VolumeGroup;
 import belt.model.preview.Preview;
 import belt.operations.applications.relocation.Forecast;

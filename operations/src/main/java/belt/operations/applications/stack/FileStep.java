@@ -2,7 +2,7 @@ package belt.operations.applications.stack;
 
 import belt.client.SharedFile;
 import belt.model.FileSpec;
-import belt.model.deploy.DeploymentStep;
+import belt.model.deploy.request.DeploymentStep;
 import belt.operations.workspace.plan.Phrase;
 import belt.operations.workspace.plan.PlannedChange;
 import belt.spec.json.SpecCodec;

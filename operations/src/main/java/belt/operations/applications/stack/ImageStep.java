@@ -2,7 +2,7 @@ package belt.operations.applications.stack;
 
 import belt.client.ServiceSummary;
 import belt.model.ServiceSpec;
-import belt.model.deploy.DeploymentStep;
+import belt.model.deploy.request.DeploymentStep;
 import belt.model.state.ImageTags;
 import belt.operations.applications.bind.BindImage;
 import belt.operations.applications.image.ServiceBuild;

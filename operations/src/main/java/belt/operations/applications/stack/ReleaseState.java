@@ -9,7 +9,7 @@ import belt.model.NetworkAttachmentConfig;
 import belt.model.NetworkSpec;
 import belt.model.ServiceSpec;
 import belt.model.TypedResource;
-import belt.model.deploy.DeploymentRequest;
+import belt.model.deploy.request.DeploymentRequest;
 import belt.model.state.Release;
 import belt.model.state.StackReleases;
 import belt.operations.applications.service.ServiceOutcome;

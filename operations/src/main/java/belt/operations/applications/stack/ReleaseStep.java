@@ -4,8 +4,8 @@ import belt.client.ClusterClient;
 import belt.core.RandomId;
 import belt.model.Dialect;
 import belt.model.ServiceSpec;
-import belt.model.deploy.DeploymentRequest;
-import belt.model.deploy.DeploymentStep;
+import belt.model.deploy.DeploymentKind;
+import belt.model.deploy.request.DeploymentStep;
 import belt.model.state.Release;
 import belt.model.state.StackReleases;
 import belt.operations.access.api.SpecDiff;
@@ -38,7 +38,7 @@ public sealed interface ReleaseStep extends StackStep {
             if (changed.isEmpty() && plan.removed().isEmpty() && plan.hasOnlyOneOffs()) {
                 return;
             }
-            run.beginAs(DeploymentRequest.Kind.DEPLOYMENT, seen.basis(), migrations(plan));
+            run.beginAs(DeploymentKind.DEPLOYMENT, seen.basis(), migrations(plan));
             if (!changed.isEmpty()) {
                 run.storeReleases(
                         seen.begin(
@@ -87,7 +87,7 @@ public sealed interface ReleaseStep extends StackStep {
             if (!state.changedBy(run.plan()).isEmpty()) {
                 new TagRecorder(manager).remember(state.current().specs().toList());
                 new ReleaseExpiry(manager, run.out()).run();
-                run.beginAs(DeploymentRequest.Kind.REMOVAL, state.basis(), List.of());
+                run.beginAs(DeploymentKind.REMOVAL, state.basis(), List.of());
                 run.storeReleases(
                         state.stored()
                                 .withCurrentSaved(state.latest())
@@ -105,7 +105,7 @@ public sealed interface ReleaseStep extends StackStep {
             if (run.manager().services().list().stream()
                     .filter(service -> LiveStack.belongs(service.labels(), run.plan().stack()))
                     .allMatch(service -> removed.contains(service.name()))) {
-                run.beginAs(DeploymentRequest.Kind.REMOVAL, null, List.of());
+                run.beginAs(DeploymentKind.REMOVAL, null, List.of());
                 run.send(new DeploymentStep.StoreReleases(null));
             }
         }
@@ -115,7 +115,7 @@ public sealed interface ReleaseStep extends StackStep {
     record UndoAdoption() implements ReleaseStep, Bookkeeping {
         @Override
         public void execute(StackRun run) {
-            run.beginAs(DeploymentRequest.Kind.REMOVAL, null, List.of());
+            run.beginAs(DeploymentKind.REMOVAL, null, List.of());
             run.send(new DeploymentStep.UndoAdoption());
         }
     }
@@ -132,7 +132,7 @@ public sealed interface ReleaseStep extends StackStep {
         @Override
         public void execute(StackRun run) throws InterruptedException {
             StackReleases begun = seen.stored().withDeployment(id).withFinished(false);
-            run.beginAs(DeploymentRequest.Kind.ROLLBACK, seen.basis(), List.of());
+            run.beginAs(DeploymentKind.ROLLBACK, seen.basis(), List.of());
             run.send(new DeploymentStep.StoreReleases(begun));
             run.sendLast(
                     new DeploymentStep.StoreReleases(

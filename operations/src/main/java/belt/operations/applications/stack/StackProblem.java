@@ -13,18 +13,7 @@ public enum StackProblem implements ProblemCode {
             "Let the services run on one node, or declare the volume a cache"),
     SEVERAL_WRITERS(
             "stack.several-writers", "Keep one replica, or allow the replicas to share the volume"),
-    CONCURRENT("stack.concurrent-deployment", "Check belt history, then run the command again"),
-    OUTDATED("stack.plan-outdated", "Run the command again to make a new plan"),
-    CANCELED(
-            "stack.deployment-canceled",
-            "Deploy again, or return to the previous release with belt stack rollback"),
-    MIGRATING(
-            "stack.migration-running",
-            "Deploy again when the job has finished, or increase --timeout"),
     NO_RELEASE("stack.no-earlier-release", "Deploy the earlier version from its files"),
-    ADOPTION(
-            "stack.cannot-adopt",
-            "Deploy the same files and profiles that Docker Compose uses on the server"),
     CANNOT_RESTORE(
             "stack.cannot-roll-back",
             "Fix the reported problem, or deploy the earlier version from its files"),

@@ -14,10 +14,11 @@ import belt.model.Deployment;
 import belt.model.NodeId;
 import belt.model.ServiceId;
 import belt.model.ServiceSpec;
-import belt.model.deploy.DeploymentRequest;
-import belt.model.deploy.DeploymentStep;
+import belt.model.deploy.DeploymentKind;
 import belt.model.deploy.Expectation;
 import belt.model.deploy.TimeLimit;
+import belt.model.deploy.request.DeploymentRequest;
+import belt.model.deploy.request.DeploymentStep;
 import belt.model.exposure.RouteComparison;
 import belt.model.image.ClusterImage;
 import belt.model.image.ImageName;
@@ -30,6 +31,7 @@ import belt.operations.applications.image.ImageBuilds;
 import belt.operations.applications.image.ImageDelivery;
 import belt.operations.applications.image.ImageInspector;
 import belt.operations.applications.image.ServiceBuild;
+import belt.operations.applications.service.DeploymentProblem;
 import belt.operations.workspace.invocation.Reporter;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -74,7 +76,7 @@ public final class StackRun {
         final List<DeploymentStep> last = new ArrayList<>();
         final List<ServiceSpec> protectedServices = new ArrayList<>();
         final ClaimReservations reservations = new ClaimReservations();
-        DeploymentRequest.Kind kind = DeploymentRequest.Kind.OTHER;
+        DeploymentKind kind = DeploymentKind.OTHER;
         DeploymentRequest.@Nullable Basis basis;
         List<String> migrations = List.of();
         @Nullable FirstNodes firstNodes;
@@ -110,9 +112,7 @@ public final class StackRun {
     }
 
     void beginAs(
-            DeploymentRequest.Kind kind,
-            DeploymentRequest.@Nullable Basis basis,
-            List<String> migrations) {
+            DeploymentKind kind, DeploymentRequest.@Nullable Basis basis, List<String> migrations) {
         draft.kind = kind;
         draft.basis = basis;
         draft.migrations = migrations;
@@ -186,7 +186,7 @@ public final class StackRun {
                 .findFirst()
                 .orElseThrow(() ->
                         new BeltException.Conflict(
-                                        StackProblem.OUTDATED,
+                                        DeploymentProblem.OUTDATED,
                                         "another command has removed a service since this one made its plan")
                                 .withRemedy("belt history"));
     }

@@ -1,5 +1,8 @@
-package belt.model.deploy;
+package belt.model.deploy.request;
 
+import belt.model.deploy.DeploymentKind;
+import belt.model.deploy.Expectation;
+import belt.model.deploy.TimeLimit;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -14,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 public record DeploymentRequest(
         String id,
         String stack,
-        Kind kind,
+        DeploymentKind kind,
         @Nullable Basis basis,
         List<String> migrations,
         List<DeploymentStep> steps,
@@ -25,17 +28,6 @@ public record DeploymentRequest(
     public static final String FEATURE = "deployments";
 
     public static final int MAX_BYTES = 32 << 20;
-
-    public enum Kind {
-        /// Waits for nothing and is no release, like a one-off container.
-        OTHER,
-        /// Waits until the earlier deployments of its stack have made their changes.
-        DEPLOYMENT,
-        /// Stops the earlier deployments of its stack.
-        ROLLBACK,
-        /// Stops them too.
-        REMOVAL
-    }
 
     /// The state of a stack from which a plan was made.
     ///

@@ -1,4 +1,4 @@
-package belt.model.deploy;
+package belt.model.deploy.request;
 
 import belt.model.ClaimChange;
 import belt.model.FileSpec;
@@ -6,6 +6,8 @@ import belt.model.NetworkSpec;
 import belt.model.NodeId;
 import belt.model.ServiceId;
 import belt.model.ServiceSpec;
+import belt.model.deploy.AdoptionOrder;
+import belt.model.deploy.Expectation;
 import belt.model.state.ImageTags;
 import belt.model.state.StackReleases;
 import java.util.List;
