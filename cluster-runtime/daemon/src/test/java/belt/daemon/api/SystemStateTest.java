@@ -19,7 +19,6 @@ import belt.daemon.testkit.TestNode;
 import belt.model.FileKind;
 import belt.model.FileReference;
 import belt.model.FileSpec;
-import belt.model.Mount;
 import belt.model.NetworkAttachmentConfig;
 import belt.model.NetworkSpec;
 import belt.model.ServiceSpec;
@@ -311,12 +310,8 @@ class SystemStateTest {
                     List.of(
                             new DeploymentStep.CreateService(
                                     web.withName("root")
-                                            .changeContainer(container ->
-                                                    container.mounts(
-                                                            List.of(
-                                                                    Mount.of(
-                                                                            "bind", "/", "/host",
-                                                                            false))))),
+                                            .changeContainer(
+                                                    container -> container.privileged(true))),
                             new DeploymentStep.CreateService(web.withName(ProxyLabels.SERVICE)),
                             new DeploymentStep.StoreReleases(
                                     new StackReleases(
