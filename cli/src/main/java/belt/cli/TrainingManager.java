@@ -1,6 +1,10 @@
 package belt.cli;
 
+import belt.core.codec.RecordCodec;
 import belt.model.ContainerFeatures;
+import belt.model.deploy.Report;
+import belt.model.deploy.request.DeploymentRequest;
+import belt.model.deploy.request.DeploymentStep;
 import belt.operations.workspace.cluster.ClusterKeys;
 import belt.operations.workspace.state.ClusterState;
 import belt.pki.Credentials;
@@ -11,6 +15,7 @@ import belt.pki.tls.CheckingTrustManager;
 import belt.pki.tls.CurrentIdentity;
 import belt.pki.tls.CurrentKeyManager;
 import belt.pki.tls.TlsContexts;
+import belt.spec.json.SpecCodec;
 import java.io.BufferedReader;
 import java.io.EOFException;
 import java.io.IOException;
@@ -21,6 +26,7 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.security.KeyPair;
 import java.time.InstantSource;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -166,13 +172,8 @@ final class TrainingManager implements AutoCloseable {
                                         .getBytes(StandardCharsets.UTF_8));
                 if (resource.matches() && resource.group(1).equals("PUT")) {
                     store(resource, lines, length);
-                } else if (request.matches("POST \\S*/services/create.*")) {
-                    created.add(
-                            ",{\"ID\":\"c"
-                                    + created.size()
-                                    + "\",\"Spec\":"
-                                    + read(lines, length)
-                                    + "}");
+                } else if (request.startsWith("POST /belt/v1/deployments ")) {
+                    deploy(read(lines, length).toString().getBytes(StandardCharsets.ISO_8859_1));
                 } else {
                     skipBody(lines, length); // an upload waits for the head
                 }
@@ -180,6 +181,21 @@ final class TrainingManager implements AutoCloseable {
             }
         } catch (IOException _) {
             // the command has ended
+        }
+    }
+
+    /// Keeps the new services, so that the next deployment is an unchanged one.
+    private void deploy(byte[] request) {
+        for (DeploymentStep step :
+                RecordCodec.of(DeploymentRequest.class).decode(request).steps()) {
+            if (step instanceof DeploymentStep.CreateService(var spec)) {
+                created.add(
+                        ",{\"ID\":\"c"
+                                + created.size()
+                                + "\",\"Spec\":"
+                                + SpecCodec.SERVICE.toJson(spec)
+                                + "}");
+            }
         }
     }
 
@@ -262,6 +278,17 @@ final class TrainingManager implements AutoCloseable {
         }
         if (request.matches("GET \\S*/images/builder .*")) {
             return "{\"Engine\":\"28.0\",\"Buildx\":\"0.20\"}";
+        }
+        if (request.matches("GET /belt/v1/(deployments/|waits).*")) {
+            var done =
+                    new Report(
+                            Report.Stage.SUCCEEDED,
+                            true,
+                            List.of(new Report.Line(Report.Line.Kind.DONE, "web", "converged")),
+                            null);
+            return "[{\"Payload\":\""
+                    + Base64.getEncoder().encodeToString(RecordCodec.of(Report.class).encode(done))
+                    + "\"}]";
         }
         if (request.startsWith("POST /belt/v1/sessions/query")) {
             return "[{\"Index\":0,\"Status\":200,\"Body\":\"{}\"}]";

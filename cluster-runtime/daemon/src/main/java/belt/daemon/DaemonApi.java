@@ -65,7 +65,8 @@ record DaemonApi(
 
     private ApiHandler afterRecovery(ApiHandler api) {
         return exchange -> {
-            if (exchange.path().startsWith("/containers/")) {
+            if (exchange.path().startsWith("/containers/")
+                    || exchange.path().startsWith("/belt/v1/containers/")) {
                 runtime.awaitContainers();
             }
             api.answer(exchange);

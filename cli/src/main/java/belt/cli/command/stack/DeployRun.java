@@ -110,10 +110,10 @@ public final class DeployRun {
                             deployment
                                     .submit(plan, guard.relocation().reassignments(), verification)
                                     .orElse(null);
-                    // A project that needs neither firewalls nor a progress display is followed in
-                    // one request.
+                    // Otherwise nothing happens before the wait, which saves a request.
                     if (submission != null
                             && (ports.hasFirewalls()
+                                    || Adoption.findIn(plan).isPresent()
                                     || until == DeploymentWait.Until.CONVERGED
                                     || verification.isEmpty())) {
                         try (var _ = watching(submission)) {
@@ -183,28 +183,28 @@ public final class DeployRun {
     }
 
     /// Shows the progress of these services. Ctrl-C ends the wait, and the cluster continues.
-    public static void await(
+    public static List<ServiceSpec> await(
             Call call, StackPlan plan, Collection<String> services, DeploymentWait.Until until)
             throws InterruptedException {
         DeploymentWait wait = new ApplicationsWiring(call.invocation()).deploymentWait();
         if (until != DeploymentWait.Until.CONVERGED) {
-            wait.await(List.of(plan), services, until, plan.changes(), Progress.NONE);
-            return;
+            return wait.await(List.of(plan), services, until, plan.changes(), Progress.NONE);
         }
         try (Progress progress = call.progress("service");
                 var scope =
                         call.interrupts()
                                 .watching("belt service ps " + String.join(" ", services))) {
             scope.interruptible(true);
-            wait.await(List.of(plan), services, until, plan.changes(), progress);
+            return wait.await(List.of(plan), services, until, plan.changes(), progress);
         }
     }
 
     /// Waits for the services that {@link #awaiting} has named.
-    void awaitServices() throws InterruptedException {
+    ///
+    /// @return their specs
+    List<ServiceSpec> awaitServices() throws InterruptedException {
         if (submission == null) {
-            await(call, plan, services, until);
-            return;
+            return await(call, plan, services, until);
         }
         try (Progress progress =
                         until == DeploymentWait.Until.CONVERGED
@@ -213,14 +213,14 @@ public final class DeployRun {
                 var _ = watching(submission)) {
             submission.awaitEnd(progress);
         }
-        new ApplicationsWiring(call.invocation())
+        return new ApplicationsWiring(call.invocation())
                 .deploymentWait()
                 .check(List.of(plan), services, until);
     }
 
     /// Waits for the services, then prints the result and their routes.
     public void finish() throws InterruptedException {
-        awaitServices();
+        List<ServiceSpec> checked = awaitServices();
         if (call.out().structured()) {
             changes.forEach(call.out()::plan);
             call.out().expectResults();
@@ -234,7 +234,7 @@ public final class DeployRun {
                 if (until == DeploymentWait.Until.HEALTHY) {
                     requireOpenPorts.run();
                 }
-                if (stack.services().values().stream().anyMatch(ServiceSpec::hasRoutes)) {
+                if (checked.stream().anyMatch(ServiceSpec::hasRoutes)) {
                     RouteReport.show(call, call.apis(), services, until::failsOn);
                 }
             } catch (BeltException.OperationFailed e) {

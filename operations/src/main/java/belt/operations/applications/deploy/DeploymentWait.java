@@ -2,6 +2,7 @@ package belt.operations.applications.deploy;
 
 import belt.client.ClusterClient;
 import belt.client.Read;
+import belt.client.ServiceSummary;
 import belt.core.BeltException;
 import belt.model.Dialect;
 import belt.model.ServiceSpec;
@@ -68,7 +69,8 @@ public record DeploymentWait(
     ///
     /// @param plans the executed plans
     /// @param services the names of the services to wait for
-    public void await(
+    /// @return their specs
+    public List<ServiceSpec> await(
             List<StackPlan> plans,
             Collection<String> services,
             Until until,
@@ -78,22 +80,31 @@ public record DeploymentWait(
         recordingFailure(
                 plans,
                 () -> convergence.await(until.expectations(plans, services, changed), progress));
-        check(plans, services, until);
+        return check(plans, services, until);
     }
 
     /// The checks that follow when the services have started.
-    public void check(List<StackPlan> plans, Collection<String> services, Until until)
+    ///
+    /// @return their specs; none if there was nothing to check
+    public List<ServiceSpec> check(List<StackPlan> plans, Collection<String> services, Until until)
             throws InterruptedException {
-        if (until != Until.ACCEPTED && !services.isEmpty()) {
-            try (var _ =
-                    apis.readAhead(
-                            Stream.concat(
-                                            Stream.of(Read.SERVICES),
-                                            plans.stream()
-                                                    .map(plan -> Read.tasksOfStack(plan.stack())))
-                                    .toList())) {
-                recordingFailure(plans, () -> checkServices(plans, services, until));
-            }
+        if (until == Until.ACCEPTED || services.isEmpty()) {
+            return List.of();
+        }
+        try (var _ =
+                apis.readAhead(
+                        Stream.concat(
+                                        Stream.of(Read.SERVICES),
+                                        plans.stream().map(plan -> Read.tasksOfStack(plan.stack())))
+                                .toList())) {
+            ClusterClient manager = apis.manager().client();
+            List<ServiceSpec> specs =
+                    manager.services().list().stream()
+                            .map(ServiceSummary::spec)
+                            .filter(spec -> services.contains(spec.name()))
+                            .toList();
+            recordingFailure(plans, () -> checkServices(manager, plans, services, until));
+            return specs;
         }
     }
 
@@ -109,10 +120,9 @@ public record DeploymentWait(
         }
     }
 
-    private void checkServices(List<StackPlan> plans, Collection<String> services, Until until)
+    private void checkServices(
+            ClusterClient manager, List<StackPlan> plans, Collection<String> services, Until until)
             throws InterruptedException {
-
-        ClusterClient manager = apis.manager().client();
         for (StackPlan plan : plans) {
             List<String> containers =
                     plan.services()

@@ -59,6 +59,8 @@ public final class AnonymousVolumes {
         return live.dialect().has(Rule.PERSISTENT_ANONYMOUS_VOLUMES)
                 && ImageName.pinned(wanted.image())
                 && live.image().equals(wanted.image())
+                // An image that was set outside a deployment has not been inspected.
+                && StackSpec.writtenImage(live).equals(StackSpec.writtenImage(wanted))
                 && targets(wanted.container().mounts())
                         .containsAll(targets(live.container().mounts()));
     }
