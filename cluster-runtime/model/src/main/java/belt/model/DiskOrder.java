@@ -5,6 +5,7 @@ import org.jspecify.annotations.Nullable;
 
 /// A step of a volume handover that only a node can take. The leader repeats it until it has stored the result, so it must be repeatable.
 ///
+/// @param identity for `CHECK_UNUSED`, that of the copy that will replace the data on this node, if any
 /// @param retained the id of the copy to restage; otherwise empty
 /// @param services for a check, the names of the services whose containers are about to stop, and are waited for
 /// @param error empty unless it is done and has failed
@@ -19,7 +20,7 @@ public record DiskOrder(
         boolean done,
         String error) {
     public enum Kind {
-        /// Fails if a running container mounts the volume.
+        /// Fails if a running container mounts the volume, or writes to a path of the node that the copy will replace.
         CHECK_UNUSED,
         /// Stages a retained copy under the identity.
         RESTAGE,
@@ -28,7 +29,9 @@ public record DiskOrder(
         /// Turns the volume into a retained copy, provided that it has the identity.
         RETIRE,
         /// Deletes what is staged under the identity.
-        DISCARD
+        DISCARD,
+        /// Fails with the reason why the volume does not have the identity that its claim names. Changes nothing.
+        CHECK_ACTIVE
     }
 
     /// @param order its id

@@ -175,7 +175,7 @@ public final class DataWiring {
     }
 
     private MoveNode moveNode(NodeSummary node, Machine machine, SshSession session) {
-        return new MoveNode(access.apis(), context.out(), node, machine, session);
+        return new MoveNode(access.apis(), access.polling(), context.out(), node, machine, session);
     }
 
     private ServiceRestart serviceRestart() {

@@ -61,11 +61,14 @@ record AdoptedRestore(Path data, Path original, List<Path> adopted, String id) {
         CopyStore.rename(partial, incoming());
     }
 
-    void discard() throws InterruptedException {
+    /// @return the directory whose trash the caller has to empty
+    StagingDirectory discard() throws IOException {
+        var directory = new StagingDirectory(staging());
         if (!exists(previous())
                 && (exists(incoming()) || exists(staging().resolve(id + ".partial")))) {
-            delete(staging());
+            directory.moveToTrash();
         }
+        return directory;
     }
 
     /// No container may be using the original.

@@ -15,6 +15,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -127,7 +128,7 @@ public final class ClaimReconciler {
                             "volume " + claim.volume() + " is not ready: " + e.getMessage());
                 }
             }
-            results = carryOut(reply, held);
+            results = carryOut(reply, held, failures);
             if ((!changed && results.isEmpty()) || round == MAX_ROUNDS) {
                 disk.expire(reply.claims(), reply.conflicts().keySet());
                 return new Outcome(node, held, reply, failures);
@@ -136,12 +137,15 @@ public final class ClaimReconciler {
     }
 
     /// An order that has to wait gets no result.
-    private List<DiskOrder.Result> carryOut(VolumeMessage.VolumeClaims reply, NodeVolumes held)
+    private List<DiskOrder.Result> carryOut(
+            VolumeMessage.VolumeClaims reply, NodeVolumes held, Map<String, String> failures)
             throws InterruptedException {
         var results = new ArrayList<DiskOrder.Result>();
         for (DiskOrder order : reply.orders()) {
             try {
-                if (order.kind() == DiskOrder.Kind.RETIRE
+                if (order.kind() == DiskOrder.Kind.CHECK_ACTIVE) {
+                    results.add(checkActive(order, failures));
+                } else if (order.kind() == DiskOrder.Kind.RETIRE
                         && held.find(order.volume()).isPresent()
                         && !isSettledElsewhere(order.volume(), reply)) {
                     results.add(new DiskOrder.Result(order.id(), "its claim has changed again"));
@@ -159,6 +163,23 @@ public final class ClaimReconciler {
             }
         }
         return results;
+    }
+
+    /// Lists again, because the claims have just been applied.
+    private DiskOrder.Result checkActive(DiskOrder order, Map<String, String> failures)
+            throws InterruptedException {
+        String volume = order.volume();
+        boolean active =
+                disk.list()
+                        .find(volume)
+                        .filter(own -> Objects.equals(own.identity(), order.identity()))
+                        .isPresent();
+        return new DiskOrder.Result(
+                order.id(),
+                active
+                        ? ""
+                        : failures.getOrDefault(
+                                volume, "the new copy of volume " + volume + " is missing"));
     }
 
     private boolean isSettledElsewhere(String volume, VolumeMessage.VolumeClaims reply) {

@@ -113,7 +113,7 @@ public final class ClaimSync implements VolumeCheck, AutoCloseable {
                 order.id(),
                 switch (order.kind()) {
                     case CHECK_UNUSED, RETIRE, DISCARD -> "";
-                    case RESTAGE, REPLACE_PATH ->
+                    case RESTAGE, REPLACE_PATH, CHECK_ACTIVE ->
                             "this node has no engine, so it cannot store volumes";
                 });
     }

@@ -21,6 +21,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
@@ -42,6 +43,7 @@ public final class EngineVolumes implements LocalVolumes {
     private final WriterListing writers;
     private final VolumeStaging staging;
     private final CopyExpiry expiry;
+    private final SlowOrders slowOrders = new SlowOrders();
     private volatile @Nullable ClaimedPaths paths;
 
     /// The {@link NodeVolumes#paths} of the latest listing.
@@ -161,8 +163,15 @@ public final class EngineVolumes implements LocalVolumes {
     public boolean carryOut(DiskOrder order) throws InterruptedException {
         String volume = order.volume();
         return switch (order.kind()) {
-            case CHECK_UNUSED -> isUnused(volume, order.services());
+            case CHECK_UNUSED -> isUnused(order);
             case RESTAGE -> {
+                if (!slowOrders.advance(
+                        order,
+                        () ->
+                                staging.prepareRestage(
+                                        volume, order.retained(), identityOf(order)))) {
+                    yield false;
+                }
                 staging.restage(volume, order.retained(), identityOf(order));
                 yield true;
             }
@@ -175,9 +184,13 @@ public final class EngineVolumes implements LocalVolumes {
                 yield true;
             }
             case DISCARD -> {
+                if (slowOrders.isBusy(volume)) {
+                    yield false;
+                }
                 staging.discardInBackground(volume, identityOf(order));
                 yield true;
             }
+            case CHECK_ACTIVE -> throw new BeltException.Bug("only the claims answer " + order);
         };
     }
 
@@ -185,17 +198,14 @@ public final class EngineVolumes implements LocalVolumes {
         return Objects.requireNonNull(order.identity());
     }
 
-    /// @param stopping the services whose containers are no obstacle, and only have to end
-    private boolean isUnused(String volume, List<String> stopping) throws InterruptedException {
-        List<VolumeWriter> users = catalog.users(volume);
+    private boolean isUnused(DiskOrder order) throws InterruptedException {
+        var users = new ArrayList<>(catalog.users(order.volume()));
+        if (order.identity() != null) {
+            users.addAll(staging.pathWriters(order.volume(), order.identity()));
+        }
         for (VolumeWriter user : users) {
-            if (!user.task() || !stopping.contains(user.service())) {
-                throw VolumeStorage.conflict(
-                        "container "
-                                + user.container()
-                                + " uses volume "
-                                + volume
-                                + " without a claim");
+            if (!user.task() || !order.services().contains(user.service())) {
+                throw VolumeStaging.inUseBy(user);
             }
         }
         return users.isEmpty();

@@ -39,7 +39,8 @@ public interface LocalVolumes {
     /// @throws belt.core.BeltException.Conflict while a running container mounts the volume
     boolean activate(String volume, VolumeIdentity identity) throws InterruptedException;
 
-    /// @return false if the order has to wait for a container to stop
+    /// @param order of any kind except `CHECK_ACTIVE`
+    /// @return false if the order has to wait for a container to stop, or for work in the background
     /// @throws belt.core.BeltException if it fails
     boolean carryOut(DiskOrder order) throws InterruptedException;
 

@@ -90,12 +90,16 @@ public record NodePath(Path path) {
     }
 
     /// Also removes what an activation has left in the staging directory.
-    void discard(VolumeIdentity identity) throws InterruptedException {
+    ///
+    /// @return the directory whose trash the caller has to empty
+    StagingDirectory discard(VolumeIdentity identity) throws IOException {
+        var directory = new StagingDirectory(staging());
         if (Files.exists(copy(identity))
                 || Files.exists(sealed(identity))
                 || Files.exists(marker(identity))) {
-            clear();
+            directory.moveToTrash();
         }
+        return directory;
     }
 
     /// Puts a sealed copy in place. The previous content stays next to it, and is never in the staging directory, which gets deleted.

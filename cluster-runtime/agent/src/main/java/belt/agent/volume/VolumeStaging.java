@@ -20,6 +20,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -107,6 +108,16 @@ public final class VolumeStaging {
                 });
     }
 
+    /// Does the slow part of {@link #restage} in advance, without the lock.
+    void prepareRestage(String volume, String id, VolumeIdentity identity)
+            throws InterruptedException {
+        Path data =
+                storage.locked(
+                        "stage copy " + id + " of volume " + volume,
+                        () -> requireComplete(volume, id).data());
+        prepareAdopted(volume, identity, data);
+    }
+
     /// Stages a complete copy under a new identity, which is the only way to activate a retained copy.
     public void restage(String volume, String id, VolumeIdentity identity)
             throws InterruptedException {
@@ -120,15 +131,7 @@ public final class VolumeStaging {
                     }
                     requireReplaceable(volume);
                     requireNewIdentity(volume, identity);
-                    Copy copy =
-                            findCopy(volume, id)
-                                    .filter(each -> each.metadata().state() != State.INCOMPLETE)
-                                    .orElseThrow(() ->
-                                            VolumeStorage.conflict(
-                                                    "volume "
-                                                            + volume
-                                                            + " has no complete copy "
-                                                            + id));
+                    Copy copy = requireComplete(volume, id);
                     prepareAdopted(volume, identity, copy.data());
                     storage.cancelActivation(copy);
                     copy.update(copy.metadata().withState(State.RETAINED).withStaged(identity));
@@ -137,18 +140,17 @@ public final class VolumeStaging {
 
     /// Deletes a staged copy that no claim will name. A retained copy stays retained.
     public void discard(String volume, VolumeIdentity identity) throws InterruptedException {
-        moveToTrash(volume, identity);
-        storage.emptyTrash();
+        emptyTrash(moveToTrash(volume, identity));
     }
 
     /// The same without waiting until the files are deleted.
     void discardInBackground(String volume, VolumeIdentity identity) throws InterruptedException {
-        moveToTrash(volume, identity);
+        List<StagingDirectory> discarded = moveToTrash(volume, identity);
         Thread.ofVirtual()
                 .name("volume-trash")
                 .start(() -> {
                     try {
-                        storage.emptyTrash();
+                        emptyTrash(discarded);
                     } catch (BeltException e) {
                         LOG.warn("{}", e.getMessage());
                     } catch (InterruptedException _) {
@@ -157,21 +159,47 @@ public final class VolumeStaging {
                 });
     }
 
-    private void moveToTrash(String volume, VolumeIdentity identity) throws InterruptedException {
+    private void emptyTrash(List<StagingDirectory> discarded) throws InterruptedException {
+        storage.emptyTrash();
+        for (StagingDirectory directory : discarded) {
+            directory.emptyTrash();
+        }
+    }
+
+    private List<StagingDirectory> moveToTrash(String volume, VolumeIdentity identity)
+            throws InterruptedException {
+        var discarded = new ArrayList<StagingDirectory>();
         storage.change(
                 "discard the copy of volume " + volume,
                 () -> {
                     if (ProjectMount.isNodePath(volume)) {
-                        NodePath.of(volume).discard(identity);
+                        discarded.add(NodePath.of(volume).discard(identity));
                     }
                     Optional<AdoptedRestore> adopted = findAdopted(volume, identity);
                     if (adopted.isPresent()) {
-                        adopted.get().discard();
+                        discarded.add(adopted.get().discard());
                     }
                     Optional<Copy> copy = findStaged(volume, identity);
                     if (copy.isPresent() && copy.get().metadata().state() != State.RETAINED) {
                         storage.delete(copy.get());
                     }
+                });
+        return discarded;
+    }
+
+    /// The running containers that write to the path of the node that a copy would replace: a claimed one, or an adopted original.
+    List<VolumeWriter> pathWriters(String volume, VolumeIdentity identity)
+            throws InterruptedException {
+        return storage.locked(
+                "find the containers that use volume " + volume,
+                () -> {
+                    if (ProjectMount.isNodePath(volume)) {
+                        return writersOf(NodePath.of(volume));
+                    }
+                    Optional<AdoptedRestore> adopted = findAdopted(volume, identity);
+                    return adopted.isEmpty()
+                            ? List.of()
+                            : writersOf(new NodePath(adopted.get().original()));
                 });
     }
 
@@ -255,6 +283,9 @@ public final class VolumeStaging {
                         return;
                     }
                     if (!Objects.equals(identity, storage.identityOf(found))) {
+                        if (identity != null && isRetained(volume, identity)) {
+                            return; // by an earlier attempt, which left the empty volume
+                        }
                         throw VolumeStorage.conflict(
                                 "volume " + volume + " is no longer the copy that was replaced");
                     }
@@ -268,6 +299,13 @@ public final class VolumeStaging {
                         LOG.info("the empty volume {} stays: {}", volume, e.getMessage());
                     }
                 });
+    }
+
+    private boolean isRetained(String volume, VolumeIdentity identity)
+            throws IOException, InterruptedException {
+        return storage.store().list().stream()
+                .map(Copy::metadata)
+                .anyMatch(copy -> copy.volume().equals(volume) && identity.equals(copy.former()));
     }
 
     /// Leaves a volume without `_data` and without an identity.
@@ -319,6 +357,14 @@ public final class VolumeStaging {
         return storage.store().list().stream()
                 .filter(copy -> copy.id().equals(id) && copy.metadata().volume().equals(volume))
                 .findFirst();
+    }
+
+    private Copy requireComplete(String volume, String id)
+            throws IOException, InterruptedException {
+        return findCopy(volume, id)
+                .filter(each -> each.metadata().state() != State.INCOMPLETE)
+                .orElseThrow(() ->
+                        VolumeStorage.conflict("volume " + volume + " has no complete copy " + id));
     }
 
     private Optional<Copy> findStaged(String volume, VolumeIdentity identity)
@@ -379,15 +425,29 @@ public final class VolumeStaging {
     }
 
     private void requireNoWriter(NodePath path) throws IOException, InterruptedException {
+        List<VolumeWriter> writers = writersOf(path);
+        if (!writers.isEmpty()) {
+            throw inUseBy(writers.getFirst());
+        }
+    }
+
+    private List<VolumeWriter> writersOf(NodePath path) throws IOException, InterruptedException {
+        var writers = new ArrayList<VolumeWriter>();
         for (VolumeWriter writer : catalog.writers()) {
             if (writer.isBind() && path.contains(Path.of(writer.source()))) {
-                throw VolumeStorage.conflict(
-                        "the running container "
-                                + writer.container()
-                                + " mounts "
-                                + writer.source());
+                writers.add(writer);
             }
         }
+        return writers;
+    }
+
+    static BeltException inUseBy(VolumeWriter user) {
+        return VolumeStorage.conflict(
+                user.isBind()
+                        ? "the running container %s mounts %s"
+                                .formatted(user.container(), user.source())
+                        : "container %s uses volume %s without a claim"
+                                .formatted(user.container(), user.source()));
     }
 
     private void prepareAdopted(String volume, VolumeIdentity identity, Path copy)

@@ -45,6 +45,23 @@ class AdoptedRestoreTest {
     }
 
     @Test
+    void aDiscardedCopyLeavesOnlyTheOriginal() throws Exception {
+        Path original = Files.createDirectories(root.resolve("srv/uploads"));
+        Path copy = root.resolve("copy");
+        Files.writeString(
+                Files.createDirectories(copy.resolve("content")).resolve("file"), "snapshot");
+        var restore =
+                new AdoptedRestore(
+                        root.resolve("volumes/v/_data"), original, List.of(original), "1");
+        restore.prepare(copy);
+
+        restore.discard().emptyTrash();
+
+        assertThat(root.resolve("srv").toFile().list()).containsExactly("uploads");
+        assertThat(copy.resolve("content/file")).hasContent("snapshot");
+    }
+
+    @Test
     void neverReplacesTheDataOfAnotherVolume() {
         Path app = root.resolve("app");
         var restore =

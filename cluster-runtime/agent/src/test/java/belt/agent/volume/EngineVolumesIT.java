@@ -133,6 +133,7 @@ class EngineVolumesIT {
         volumes.staging().seal(name, second);
         volumes.staging().retire(name, first);
         docker.engine.volumes().create(name, Map.of(), Map.of());
+        volumes.staging().retire(name, first); // a repetition changes nothing
         new IdentityFile(newFile ? second : first, false).write(data);
         assertThat(listed().identity()).isNull();
         Files.delete(data);

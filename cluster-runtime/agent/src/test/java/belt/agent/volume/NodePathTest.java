@@ -29,7 +29,7 @@ class NodePathTest {
             media.seal(each);
             media.activate(each);
             media.activate(each);
-            media.discard(each);
+            media.discard(each).emptyTrash();
             assertThat(media.path().resolve("file")).hasContent(each.copy());
         }
         assertThat(Path.of(media.path() + ".replaced-" + copies.getLast().copy(), "file"))

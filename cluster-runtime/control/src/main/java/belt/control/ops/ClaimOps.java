@@ -34,13 +34,15 @@ public final class ClaimOps {
     /// Changes claims in one transaction.
     ///
     /// @return the new version of all of them
-    /// @throws belt.core.BeltException.Conflict if one was changed in the meantime
+    /// @throws belt.core.BeltException.Conflict if one was changed in the meantime, or its volume is being moved or restored
     public long put(List<ClaimChange> changes) {
         return committed(
-                store.read(view ->
-                        changes.stream()
-                                .flatMap(change -> actions(view, change))
-                                .toArray(Action[]::new)));
+                store.read(view -> {
+                    changes.forEach(change -> HandoverOps.requireUnreserved(view, change.volume()));
+                    return changes.stream()
+                            .flatMap(change -> actions(view, change))
+                            .toArray(Action[]::new);
+                }));
     }
 
     /// Tasks that use another copy are stopped in the same transaction.
@@ -95,7 +97,11 @@ public final class ClaimOps {
     /// @throws belt.core.BeltException.Conflict as {@link #put}
     public void remove(String volume, long version) {
         var actions = new ArrayList<Action>(List.of(new Action.RemoveClaim(volume, version)));
-        store.read(view -> view.resource(BackupStatus.KIND, volume))
+        store.read(
+                        view -> {
+                            HandoverOps.requireUnreserved(view, volume);
+                            return view.resource(BackupStatus.KIND, volume);
+                        })
                 .ifPresent(status ->
                         actions.add(
                                 new Action.RemoveResource(

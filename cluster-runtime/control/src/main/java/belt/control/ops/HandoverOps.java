@@ -3,8 +3,10 @@ package belt.control.ops;
 import belt.control.problem.ControlProblem;
 import belt.control.volume.VolumeOrders;
 import belt.core.BeltException;
+import belt.core.Durations;
 import belt.model.Node;
 import belt.model.NodeState;
+import belt.model.StoredResource;
 import belt.model.TypedResource;
 import belt.model.VolumeClaim;
 import belt.model.backup.HandoverRequest;
@@ -16,6 +18,8 @@ import belt.store.Proposer;
 import belt.store.Store;
 import belt.store.TxResult;
 import belt.store.View;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 
@@ -24,28 +28,20 @@ import java.util.Optional;
 public final class HandoverOps {
     private final Store store;
     private final Commit commit;
+    private final InstantSource clock;
 
-    public HandoverOps(Store store, Proposer proposer) {
+    public HandoverOps(Store store, Proposer proposer, InstantSource clock) {
         this.store = store;
         this.commit = new Commit(proposer);
+        this.clock = clock;
     }
 
     /// Has no effect if the request is repeated.
     ///
     /// @throws BeltException.Conflict if another handover has one of the volumes
     public synchronized void submit(HandoverRequest request) {
-        List<TypedResource<VolumeHandover>> all = list();
-        if (all.stream().anyMatch(each -> each.name().equals(request.id()))) {
+        if (list().stream().anyMatch(each -> each.name().equals(request.id()))) {
             return;
-        }
-        for (TypedResource<VolumeHandover> other : all) {
-            for (VolumeHandover.Part part : request.parts()) {
-                if (other.value().reserves(part.volume())) {
-                    throw conflict(
-                            "volume %s is being moved or restored by operation %s"
-                                    .formatted(part.volume(), other.value().operation()));
-                }
-            }
         }
         VolumeHandover handover = store.read(view -> begin(view, request));
         put(request.id(), 0, handover); // a conflict means that an earlier attempt has stored it
@@ -64,7 +60,20 @@ public final class HandoverOps {
                 instanceof TxResult.Committed;
     }
 
+    /// @throws BeltException.Conflict if a handover has the volume
+    static void requireUnreserved(View view, String volume) {
+        for (StoredResource stored : view.resources(VolumeHandover.KIND)) {
+            VolumeHandover handover = VolumeHandover.KIND.decode(stored);
+            if (handover.reserves(volume)) {
+                throw conflict(
+                        "volume %s is being moved or restored by operation %s"
+                                .formatted(volume, handover.operation()));
+            }
+        }
+    }
+
     private static VolumeHandover begin(View view, HandoverRequest request) {
+        request.parts().forEach(part -> requireUnreserved(view, part.volume()));
         Node target =
                 view.node(request.target())
                         .orElseThrow(() -> SwarmTexts.nodeNotFound(request.target().value()));
@@ -97,39 +106,54 @@ public final class HandoverOps {
                                             "operation "
                                                     + VolumeHandover.operation(id)
                                                     + " not found"));
-            Optional<VolumeHandover> next = after(stored.value(), signal);
+            Optional<VolumeHandover> next = after(stored, signal);
             if (next.isEmpty() || put(stored.name(), stored.meta().version(), next.get())) {
                 return;
             }
         }
     }
 
-    private Optional<VolumeHandover> after(VolumeHandover handover, VolumeHandover.Signal signal) {
+    private Optional<VolumeHandover> after(
+            TypedResource<VolumeHandover> stored, VolumeHandover.Signal signal) {
+        VolumeHandover handover = stored.value();
         return switch (signal) {
             case RENEW -> Optional.of(handover).filter(VolumeHandover::awaitsCommand);
+            case PRECOPIED ->
+                    Optional.of(handover.withState(State.PRECOPIED))
+                            .filter(_ -> handover.state() == State.PRECOPYING);
             case COPIED ->
                     Optional.of(handover.withState(State.COPIED))
                             .filter(_ -> handover.state() == State.COPYING);
             case CANCEL ->
                     handover.state() == State.FAILED
+                                    || handover.cause() == VolumeHandover.Cause.CANCELED
                             ? Optional.empty()
-                            : Optional.of(canceled(handover));
+                            : Optional.of(canceled(handover, stored.meta().updatedAt()));
         };
     }
 
-    /// A target that is down may never finish replacing its paths.
-    private VolumeHandover canceled(VolumeHandover handover) {
-        boolean targetUp =
-                store.read(view -> view.node(handover.target()))
-                        .filter(node -> node.status().state() != NodeState.DOWN)
-                        .isPresent();
-        if (!handover.isUndecided() || (handover.state() == State.REPLACING && targetUp)) {
+    private VolumeHandover canceled(VolumeHandover handover, Instant lastStep) {
+        String refusal =
+                "it is too late to cancel %s: the data of volume %s is already being replaced"
+                        .formatted(handover.operation(), String.join(", ", handover.volumes()));
+        if (!handover.isUndecided()) {
+            throw conflict(refusal);
+        }
+        if (handover.state() == State.REPLACING && !isStuck(handover, lastStep)) {
             throw conflict(
-                    "it is too late to cancel %s: the data of volume %s is already being replaced"
-                            .formatted(
-                                    handover.operation(), String.join(", ", handover.volumes())));
+                    refusal
+                            + "; cancel it again if the node has not finished after "
+                            + Durations.text(VolumeHandover.STEP_TIMEOUT));
         }
         return handover.withProblem(VolumeHandover.Cause.CANCELED, "");
+    }
+
+    /// A target that is down, or whose engine is, may never finish replacing its paths.
+    private boolean isStuck(VolumeHandover handover, Instant lastStep) {
+        return !clock.instant().isBefore(lastStep.plus(VolumeHandover.STEP_TIMEOUT))
+                || store.read(view -> view.node(handover.target()))
+                        .filter(node -> node.status().state() != NodeState.DOWN)
+                        .isEmpty();
     }
 
     private static BeltException conflict(String message) {

@@ -1,7 +1,10 @@
 package belt.control.recovery;
 
+import static belt.model.backup.VolumeHandover.STEP_TIMEOUT;
+
 import belt.control.ops.ClaimOps;
 import belt.control.volume.VolumeOrders;
+import belt.core.Durations;
 import belt.model.Availability;
 import belt.model.ClaimChange;
 import belt.model.DiskOrder;
@@ -28,6 +31,7 @@ import belt.store.View;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -46,8 +50,11 @@ record HandoverRun(
     /// How long an attending command may be silent. With the interval of the loop, that makes a minute.
     private static final Duration LEASE = Duration.ofSeconds(55);
 
-    /// For an order, and for stopping the tasks in addition to their grace period.
-    private static final Duration STEP_TIMEOUT = Duration.ofMinutes(5);
+    /// For staging without a download. A retained copy may have to be copied to the file system of an adopted path.
+    private static final Duration STAGING_TIMEOUT = Duration.ofHours(1);
+
+    /// After this time, the target is asked why it has not activated its copies.
+    private static final Duration USUAL_ACTIVATION = Duration.ofSeconds(10);
 
     /// The result of an order that the leader no longer waits for.
     private static final String ABANDONED = "the node has not responded";
@@ -67,7 +74,8 @@ record HandoverRun(
         return switch (handover.state()) {
             case FETCHING -> fetch();
             case STOPPING -> awaitStop();
-            case COPYING -> List.of();
+            case PRECOPYING, COPYING -> List.of();
+            case PRECOPIED -> stop(handover);
             case COPIED -> check();
             case CHECKING, REPLACING -> awaitOrders();
             case ACTIVATING -> awaitActivation();
@@ -87,19 +95,21 @@ record HandoverRun(
         if (obstacle.isPresent()) {
             return fail(Cause.OTHER, obstacle.get());
         }
-        // A node that was replacing its own paths must finish that before its tasks start again.
-        boolean awaited =
-                handover.state() == State.REPLACING
-                        && view.node(handover.target()).isPresent()
-                        && handover.parts().stream()
-                                .anyMatch(part -> handover.target().equals(part.holder()));
-        if (!awaited && !isUp(view, handover.target())) {
+        if (!mustAwaitTarget() && !isUp(view, handover.target())) {
             return fail(Cause.OTHER, "the target node is not available");
         }
         return held().findChange()
                 .filter(_ -> !handover.isRecovery())
                 .map(change -> fail(Cause.IN_USE, change))
                 .orElse(List.of());
+    }
+
+    /// A node that is replacing its own paths must finish that before its tasks start again.
+    private boolean mustAwaitTarget() {
+        return handover.state() == State.REPLACING
+                && view.node(handover.target()).isPresent()
+                && handover.parts().stream()
+                        .anyMatch(part -> handover.target().equals(part.holder()));
     }
 
     private Optional<String> findRequestObstacle() {
@@ -137,7 +147,42 @@ record HandoverRun(
                 sources.add(new SnapshotJobs.Source(snapshot, job.get()));
             }
         }
-        return fetch(sources, fetched -> concat(held().take(), put(fetched.stopping(now))));
+        // The tasks keep writing without a leader, so that time counts here.
+        Duration limit = stagingTimeout(sources).plus(STEP_TIMEOUT);
+        if (!now.isBefore(stored.meta().createdAt().plus(limit))) {
+            return fail(
+                    sources.isEmpty() ? Cause.OTHER : Cause.DOWNLOAD,
+                    "the new copy was not ready on %s within %s"
+                            .formatted(nameOf(handover.target()), Durations.text(limit)));
+        }
+        return fetch(sources, this::restage);
+    }
+
+    private static Duration stagingTimeout(List<SnapshotJobs.Source> sources) {
+        return sources.stream()
+                .map(source -> source.job().backup().orElseThrow().timeout())
+                .max(Comparator.naturalOrder())
+                .orElse(STAGING_TIMEOUT);
+    }
+
+    private List<Action> restage(VolumeHandover fetched) {
+        List<Part> retained =
+                fetched.parts().stream().filter(part -> !part.retained().isEmpty()).toList();
+        if (!retained.isEmpty() && fetched.orders().isEmpty()) {
+            return put(orderOnTarget(fetched, Kind.RESTAGE, retained));
+        }
+        List<Action> failure = failAfterFailedOrder();
+        if (!failure.isEmpty() || !fetched.openOrders().isEmpty()) {
+            return failure;
+        }
+        // What the tasks write during a download must not be left to the final copy.
+        return fetched.origin().attended() && fetched.hasSnapshots()
+                ? put(fetched.withState(State.PRECOPYING))
+                : stop(fetched);
+    }
+
+    private List<Action> stop(VolumeHandover staged) {
+        return concat(held().take(), put(staged.stopping(now)));
     }
 
     /// @param then decides the step after the download
@@ -155,6 +200,14 @@ record HandoverRun(
         }
         return switch (new SnapshotJobs(view, handover).status(sources)) {
             case SnapshotJobs.Status.Missing(var creation) -> creation;
+            // A recovery can wait: its tasks write nothing meanwhile.
+            case SnapshotJobs.Status.Pending(var since, var reason) ->
+                    !handover.isRecovery() && hasPassed(STEP_TIMEOUT, since)
+                            ? fail(
+                                    Cause.DOWNLOAD,
+                                    "the download has not started on %s: %s"
+                                            .formatted(nameOf(target.id()), reason))
+                            : List.of();
             case SnapshotJobs.Status.Running() -> List.of();
             case SnapshotJobs.Status.Failed(var reason) ->
                     fail(Cause.DOWNLOAD, nameOf(target.id()) + ": " + reason);
@@ -204,12 +257,18 @@ record HandoverRun(
             if (holder != null && isUp(view, holder)) {
                 List<String> services =
                         held().services(part.volume()).map(ServiceSpec::name).sorted().toList();
-                next = next.ordering(Kind.CHECK_UNUSED, holder, part, null, services);
+                next =
+                        next.ordering(
+                                Kind.CHECK_UNUSED,
+                                holder,
+                                part,
+                                target.equals(holder) ? copy : null,
+                                services);
             }
             if (copy != null && !target.equals(holder)) {
-                next = next.ordering(Kind.CHECK_UNUSED, target, part, null, List.of());
+                next = next.ordering(Kind.CHECK_UNUSED, target, part, copy, List.of());
             }
-            if (!part.retained().isEmpty()) {
+            if (!part.retained().isEmpty()) { // again, because it may have been removed
                 next = next.ordering(Kind.RESTAGE, target, part, copy, List.of());
             }
         }
@@ -217,6 +276,34 @@ record HandoverRun(
     }
 
     private List<Action> awaitOrders() {
+        List<Action> failure = failAfterFailedOrder();
+        if (!failure.isEmpty()) {
+            return failure;
+        }
+        DiskOrder open =
+                handover.openOrders().stream()
+                        .filter(order -> !isExcused(order))
+                        .findFirst()
+                        .orElse(null);
+        if (open == null) {
+            return replaceNextPath();
+        }
+        if (mustAwaitTarget() || !hasPassed(STEP_TIMEOUT, stored.meta().updatedAt())) {
+            return List.of();
+        }
+        return open.kind() == Kind.CHECK_UNUSED
+                ? fail(
+                        Cause.IN_USE,
+                        "%s has not confirmed that no container uses volume %s"
+                                .formatted(nameOf(open.node()), open.volume()))
+                : fail(
+                        Cause.OTHER,
+                        "%s has not put the new copy of volume %s in place"
+                                .formatted(nameOf(open.node()), open.volume()));
+    }
+
+    /// Empty if no order has failed.
+    private List<Action> failAfterFailedOrder() {
         for (DiskOrder order : handover.orders()) {
             if (order.done() && !order.succeeded() && !isExcused(order)) {
                 return fail(
@@ -224,19 +311,7 @@ record HandoverRun(
                         nameOf(order.node()) + ": " + order.error());
             }
         }
-        List<DiskOrder> open =
-                handover.openOrders().stream().filter(order -> !isExcused(order)).toList();
-        if (open.isEmpty()) {
-            return handover.state() == State.CHECKING ? replacePaths() : commit();
-        }
-        return handover.state() == State.CHECKING
-                        && hasPassed(STEP_TIMEOUT, stored.meta().updatedAt())
-                ? fail(
-                        Cause.IN_USE,
-                        "%s has not confirmed that no container uses volume %s"
-                                .formatted(
-                                        nameOf(open.getFirst().node()), open.getFirst().volume()))
-                : List.of();
+        return List.of();
     }
 
     /// A previous node that has gone down does not prevent the handover. It keeps its copy in place.
@@ -245,16 +320,18 @@ record HandoverRun(
                 && (order.done() ? order.error().equals(ABANDONED) : !isUp(view, order.node()));
     }
 
-    private List<Action> replacePaths() {
-        List<Part> paths = restoredPaths();
-        if (paths.isEmpty()) {
-            return commit();
+    /// One at a time, so that a failure leaves the remaining paths alone.
+    private List<Action> replaceNextPath() {
+        for (Part path : restoredPaths()) {
+            if (handover.findOrder(Kind.REPLACE_PATH, handover.target(), path.volume()).isEmpty()) {
+                return put(
+                        orderOnTarget(
+                                withoutOpenOrders(handover).withState(State.REPLACING),
+                                Kind.REPLACE_PATH,
+                                List.of(path)));
+            }
         }
-        return put(
-                orderOnTarget(
-                        withoutOpenOrders(handover).withState(State.REPLACING),
-                        Kind.REPLACE_PATH,
-                        paths));
+        return commit();
     }
 
     private List<Part> restoredPaths() {
@@ -317,7 +394,7 @@ record HandoverRun(
     private List<Action> awaitActivation() {
         NodeId target = handover.target();
         VolumeHandover done = handover.withState(State.COMMITTED);
-        boolean waiting = false;
+        var waiting = new ArrayList<String>();
         for (Map.Entry<String, VolumeIdentity> copy : claimedCopies(handover).entrySet()) {
             if (findReported(target, copy.getKey()).equals(Optional.of(copy.getValue()))) {
                 continue;
@@ -329,10 +406,10 @@ record HandoverRun(
                                 "the claim on volume %s or its node was changed before the new copy was activated"
                                         .formatted(copy.getKey())));
             }
-            waiting = true;
+            waiting.add(copy.getKey());
         }
-        if (waiting) {
-            return List.of();
+        if (!waiting.isEmpty()) {
+            return askForObstacles(waiting);
         }
         for (Part part : handover.parts()) {
             NodeId holder = part.holder();
@@ -341,6 +418,21 @@ record HandoverRun(
             }
         }
         return put(done);
+    }
+
+    /// The answers only inform the operator: the node keeps trying.
+    private List<Action> askForObstacles(List<String> inactive) {
+        List<Part> unasked =
+                handover.parts().stream()
+                        .filter(part -> inactive.contains(part.volume()))
+                        .filter(part ->
+                                handover.findOrder(
+                                                Kind.CHECK_ACTIVE, handover.target(), part.volume())
+                                        .isEmpty())
+                        .toList();
+        return unasked.isEmpty() || !hasPassed(USUAL_ACTIVATION, stored.meta().updatedAt())
+                ? List.of()
+                : put(orderOnTarget(handover, Kind.CHECK_ACTIVE, unasked));
     }
 
     private boolean isClaimed(String volume) {

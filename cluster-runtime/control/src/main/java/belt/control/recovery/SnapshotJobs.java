@@ -21,9 +21,11 @@ import belt.model.backup.VolumeHandover;
 import belt.model.backup.VolumeSnapshot;
 import belt.store.Action;
 import belt.store.View;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -38,6 +40,9 @@ record SnapshotJobs(View view, VolumeHandover handover) {
     /// How far the jobs are.
     sealed interface Status {
         record Missing(List<Action> creation) implements Status {}
+
+        /// The task of a job has not started.
+        record Pending(Instant since, String reason) implements Status {}
 
         record Running() implements Status {}
 
@@ -114,7 +119,9 @@ record SnapshotJobs(View view, VolumeHandover handover) {
             copies.putAll(copiesOf(job));
         }
         if (!complete) {
-            return new Status.Running();
+            return jobs().flatMap(job -> findPending(job).stream())
+                    .findFirst()
+                    .orElseGet(Status.Running::new);
         }
         return sources.stream()
                 .map(source -> source.snapshot().volume())
@@ -123,6 +130,20 @@ record SnapshotJobs(View view, VolumeHandover handover) {
                 .<Status>map(volume ->
                         new Status.Failed("the snapshot of " + volume + " was not fetched"))
                 .orElseGet(() -> new Status.Complete(copies));
+    }
+
+    private Optional<Status> findPending(Service job) {
+        String reason = "it has no task";
+        for (Task task : view.tasksOf(job.id())) {
+            if (!task.state().before(TaskState.RUNNING)) {
+                return Optional.empty();
+            }
+            reason =
+                    task.status().error().isEmpty()
+                            ? task.status().message()
+                            : task.status().briefError();
+        }
+        return Optional.of(new Status.Pending(job.meta().createdAt(), reason));
     }
 
     /// The copies that the jobs may have begun.

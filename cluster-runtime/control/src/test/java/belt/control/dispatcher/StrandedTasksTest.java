@@ -175,7 +175,7 @@ class StrandedTasksTest extends FedNodes {
         cluster.down(node(2));
         Node target = cluster.join(Specs.upToDate(Specs.node("target")));
         var part = new VolumeHandover.Part("data1", null, null, node(1), "", "");
-        new HandoverOps(cluster.store, cluster.log)
+        new HandoverOps(cluster.store, cluster.log, cluster.clock)
                 .submit(new HandoverRequest("move", target.id(), List.of(part), Map.of(), true));
         assertThat(serving()).isEqualTo(second);
     }

@@ -145,7 +145,7 @@ class ClaimsTest {
                     new Action.DescribeNode(
                             id, Specs.upToDate(node).description(), node.status().address()));
         }
-        var handovers = new HandoverOps(cluster.store, cluster.log);
+        var handovers = new HandoverOps(cluster.store, cluster.log, cluster.clock);
         var part = new VolumeHandover.Part("data", null, null, claim("data").node(), "", "");
         handovers.submit(new HandoverRequest("move", target.id(), List.of(part), Map.of(), true));
         assertThat(places(db)).isEmpty();

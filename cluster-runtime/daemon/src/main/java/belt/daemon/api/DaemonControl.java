@@ -101,7 +101,7 @@ public final class DaemonControl implements ClusterControl {
         this.dataKeys = new DataKeyOps(role.store(), role.raft());
         this.tickets = new TicketOps(role.raft());
         this.claims = new ClaimOps(role.store(), role.raft());
-        this.handovers = new HandoverOps(role.store(), role.raft());
+        this.handovers = new HandoverOps(role.store(), role.raft(), role.clock());
         this.operators = new OperatorOps(role.store(), role.raft(), role.clock());
         this.files = new FileOps(role.store(), role.raft());
         this.resources = new ResourceOps(role.store(), role.raft());

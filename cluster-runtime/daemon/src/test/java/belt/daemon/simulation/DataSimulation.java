@@ -23,6 +23,7 @@ import belt.model.VolumeIdentity;
 import belt.model.backup.HandoverRequest;
 import belt.model.backup.VolumeHandover;
 import belt.store.Action;
+import belt.store.TxResult;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -44,8 +45,9 @@ final class DataSimulation {
     private final SteppedCluster cluster = new SteppedCluster();
     private final ServiceOps services =
             new ServiceOps(cluster.store, cluster.log, (_, _, _) -> List.of(), cluster.clock);
-    private final ClaimOps claims = new ClaimOps(cluster.store, cluster.log);
-    private final HandoverOps handovers = new HandoverOps(cluster.store, cluster.log);
+
+    private final HandoverOps handovers =
+            new HandoverOps(cluster.store, cluster.log, cluster.clock);
     private final List<SimulatedAgent> agents = new ArrayList<>();
     private final List<String> trace = new ArrayList<>();
 
@@ -313,9 +315,16 @@ final class DataSimulation {
         }
     }
 
+    /// Like a recovery, it does not wait for a move to end.
     private void replace(String name, Function<VolumeClaim, ClaimChange> change) {
         if (!claimsOf(name).isEmpty()) {
-            claims.put(claimsOf(name).stream().map(change).toList());
+            List<ClaimChange> changes = claimsOf(name).stream().map(change).toList();
+            List<Action> actions =
+                    cluster.store.read(view ->
+                            changes.stream()
+                                    .flatMap(each -> ClaimOps.actions(view, each))
+                                    .toList());
+            assertThat(cluster.log.propose(actions).join()).isInstanceOf(TxResult.Committed.class);
             volumesOf(name).forEach(damaged::remove);
         }
     }

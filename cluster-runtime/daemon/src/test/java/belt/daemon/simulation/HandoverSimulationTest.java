@@ -8,9 +8,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import belt.control.Specs;
+import belt.control.ops.ClaimOps;
 import belt.core.BeltException;
 import belt.daemon.simulation.HandoverWorld.Source;
+import belt.model.ClaimChange;
 import belt.model.ClusterRestore;
+import belt.model.DiskOrder;
+import belt.model.DiskOrder.Kind;
 import belt.model.VolumeClaim;
 import belt.model.backup.HandoverRequest;
 import belt.model.backup.VolumeHandover;
@@ -204,6 +208,134 @@ class HandoverSimulationTest {
         world.agents.get(1).downloads = () -> downloads.incrementAndGet() == 1;
         assertGivenUp(world, Cause.DOWNLOAD);
         assertThat(world.starts()).isEmpty();
+    }
+
+    @Test
+    void aDownloadThatDoesNotStartIsGivenUp() throws InterruptedException {
+        HandoverWorld world = SCENARIOS.get(1).begin();
+        world.ready = () -> false;
+        world.run(55);
+        assertThat(world.handover().state()).isEqualTo(State.FETCHING);
+        world.run(10);
+        assertThat(world.handover().error()).contains("has not started on node2");
+        world.ready = () -> true;
+        assertGivenUp(world, Cause.DOWNLOAD);
+        assertThat(world.starts()).isEmpty();
+    }
+
+    @Test
+    void aRestoreDoesNotContinueDaysLater() throws InterruptedException {
+        HandoverWorld world = SCENARIOS.get(1).begin();
+        world.run(1);
+        world.cluster.stopLeading();
+        world.cluster.clock.advanceTo(world.cluster.clock.instant().plus(Duration.ofDays(2)));
+        world.cluster.lead();
+        assertGivenUp(world, Cause.DOWNLOAD);
+        assertThat(world.starts()).isEmpty();
+    }
+
+    @Test
+    void theTasksRunWhileARetainedCopyIsPrepared() throws InterruptedException {
+        HandoverWorld world = SCENARIOS.get(5).begin();
+        SimulatedDisk target = world.agents.get(1).disk;
+        target.hangs = order -> order.kind() == Kind.RESTAGE;
+        world.run(80);
+        assertThat(world.home().uses("data")).isTrue();
+        target.hangs = _ -> false;
+        world.finish();
+        assertThat(world.state()).containsAll(SCENARIOS.get(5).outcome());
+    }
+
+    @Test
+    void theTasksRunUntilTheCommandHasPrecopiedAfterTheDownload() throws InterruptedException {
+        HandoverWorld world = SCENARIOS.get(3).begin();
+        world.runUntil(State.PRECOPYING);
+        assertThat(world.agents.get(1).disk.hasStagedCopies()).isTrue();
+        world.commandAlive = false;
+        assertGivenUp(world, Cause.OTHER);
+        assertThat(world.starts()).isEmpty();
+    }
+
+    @Test
+    void aPathThatIsNotReplacedLeavesTheNextOneAlone() throws InterruptedException {
+        var world = new HandoverWorld();
+        String first = HandoverWorld.PATH + "2";
+        world.cluster.propose(new Action.ClaimVolume(first, world.home().id));
+        var parts =
+                new ArrayList<>(
+                        world.request(HandoverWorld.ID, world.home(), SNAPSHOT, SNAPSHOT, SNAPSHOT)
+                                .parts());
+        VolumeSnapshot snapshot =
+                world.snapshot(VolumeClaim.of(first, world.cluster.node(world.home().id)));
+        parts.addFirst(
+                new VolumeHandover.Part(first, null, snapshot, world.home().id, "data-backup", ""));
+        world.home().disk.fails =
+                order -> order.kind() == Kind.REPLACE_PATH && order.volume().equals(first);
+        world.handovers.submit(
+                new HandoverRequest(HandoverWorld.ID, world.home().id, parts, Map.of(), false));
+        assertGivenUp(world, Cause.OTHER);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1})
+    void onlyTheTargetChecksThePathsThatWillBeReplaced(int target) throws InterruptedException {
+        HandoverWorld world = SCENARIOS.get(target).begin();
+        world.runUntil(State.CHECKING);
+        assertThat(world.handover().orders())
+                .filteredOn(order ->
+                        order.volume().equals(HandoverWorld.PATH) && order.identity() != null)
+                .extracting(DiskOrder::node)
+                .containsExactly(world.agents.get(target).id);
+    }
+
+    @Test
+    void theTasksReturnIfAnotherNodeDoesNotReplaceItsPath() throws InterruptedException {
+        HandoverWorld world = SCENARIOS.get(1).begin();
+        world.agents.get(1).disk.hangs = order -> order.kind() == Kind.REPLACE_PATH;
+        assertGivenUp(world, Cause.OTHER);
+    }
+
+    @Test
+    void aReplacementThatHangsOnTheVolumesNodeCanBeCanceled() throws InterruptedException {
+        HandoverWorld world = SCENARIOS.getFirst().begin();
+        world.home().disk.hangs = order -> order.kind() == Kind.REPLACE_PATH;
+        world.runUntil(State.REPLACING);
+        world.run(80);
+        assertThat(world.handover().state()).isEqualTo(State.REPLACING);
+        world.signal(Signal.CANCEL);
+        world.signal(Signal.CANCEL);
+        assertGivenUp(world, Cause.CANCELED);
+    }
+
+    @Test
+    void theTargetSaysWhyItCannotActivateACopy() throws InterruptedException {
+        HandoverWorld world = SCENARIOS.get(4).begin();
+        world.runUntil(State.ACTIVATING);
+        SimulatedDisk target = world.agents.get(2).disk;
+        target.foreignUser = "wal";
+        world.run(6);
+        assertThat(world.handover().orders())
+                .filteredOn(order -> order.kind() == Kind.CHECK_ACTIVE)
+                .extracting(DiskOrder::error)
+                .containsExactly("volume wal is not ready: it is in use");
+        target.foreignUser = "";
+        world.finish();
+        assertThat(world.state()).containsAll(SCENARIOS.get(4).outcome());
+    }
+
+    @Test
+    void aClientCannotChangeTheClaimsOfAHandover() throws InterruptedException {
+        HandoverWorld world = SCENARIOS.getFirst().begin();
+        world.runUntil(State.REPLACING);
+        var claims = new ClaimOps(world.cluster.store, world.cluster.log);
+        long version = world.claim("data").meta().version();
+        var change = new ClaimChange("data", version, world.home().id, false, null, false);
+        assertThatThrownBy(() -> claims.put(List.of(change)))
+                .hasMessageContaining(world.handover().operation());
+        assertThatThrownBy(() -> claims.remove("data", version))
+                .hasMessageContaining(world.handover().operation());
+        world.finish();
+        assertThat(world.state()).containsAll(SCENARIOS.getFirst().outcome());
     }
 
     @Test

@@ -49,7 +49,7 @@ final class HandoverWorld {
 
     final SteppedCluster cluster = new SteppedCluster();
     final List<SimulatedAgent> agents = new ArrayList<>();
-    final HandoverOps handovers = new HandoverOps(cluster.store, cluster.log);
+    final HandoverOps handovers = new HandoverOps(cluster.store, cluster.log, cluster.clock);
 
     /// Decides before and after each transaction whether the leader dies.
     BooleanSupplier kill = () -> false;
@@ -257,6 +257,10 @@ final class HandoverWorld {
         VolumeHandover handover =
                 cluster.store.read(view -> view.find(VolumeHandover.KIND, ID)).orElse(null);
         if (handover == null || !commandAlive || !handover.awaitsCommand()) {
+            return;
+        }
+        if (handover.state() == State.PRECOPYING && ready.getAsBoolean()) {
+            signal(VolumeHandover.Signal.PRECOPIED);
             return;
         }
         if (handover.state() != State.COPYING || !ready.getAsBoolean()) {

@@ -26,6 +26,11 @@ final class SimulatedDisk implements LocalVolumes {
     /// A volume that a container outside of any task mounts.
     String foreignUser = "";
 
+    /// The orders that get no result.
+    Predicate<DiskOrder> hangs = _ -> false;
+
+    Predicate<DiskOrder> fails = _ -> false;
+
     private final Map<String, Retained> retained = new TreeMap<>();
     private final Map<String, Long> contents = new TreeMap<>();
     private final Map<String, VolumeIdentity> identities = new HashMap<>();
@@ -115,7 +120,7 @@ final class SimulatedDisk implements LocalVolumes {
         if (content == null) {
             return false;
         }
-        if (inUse.test(volume)) {
+        if (inUse.test(volume) || volume.equals(foreignUser)) {
             throw new BeltException.Conflict(AgentProblem.WRONG_VOLUME, "it is in use");
         }
         replace(volume, identity);
@@ -132,6 +137,10 @@ final class SimulatedDisk implements LocalVolumes {
 
     @Override
     public boolean carryOut(DiskOrder order) {
+        if (hangs.test(order)) {
+            return false;
+        }
+        require(!fails.test(order));
         String volume = order.volume();
         VolumeIdentity identity = order.identity();
         boolean used = inUse.test(volume);
@@ -158,6 +167,7 @@ final class SimulatedDisk implements LocalVolumes {
                 }
             }
             case DISCARD -> staged.remove(identity);
+            case CHECK_ACTIVE -> throw new AssertionError(order);
         }
         return true;
     }

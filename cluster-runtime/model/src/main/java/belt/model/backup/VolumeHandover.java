@@ -7,6 +7,7 @@ import belt.model.NodeId;
 import belt.model.ResourceAccess;
 import belt.model.ResourceType;
 import belt.model.VolumeIdentity;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -51,22 +52,29 @@ public record VolumeHandover(
     /// The first part of the IDs in `belt op`.
     public static final String OPERATION = "volume";
 
-    /// The states from `STOPPING` on are passed in their order, and lead to `COMMITTED`. Steps without work are skipped.
+    /// For an order, for starting a download, and for stopping the tasks in addition to their grace period.
+    public static final Duration STEP_TIMEOUT = Duration.ofMinutes(5);
+
+    /// The states from `PRECOPYING` on are passed in their order, and lead to `COMMITTED`. Steps without work are skipped.
     public enum State {
         FAILED,
-        /// The first state. Snapshots are staged on the target while the tasks still run.
+        /// The first state. Snapshots and retained copies are staged on the target while the tasks still run.
         FETCHING,
         /// The claims name the new copies.
         COMMITTED,
+        /// The snapshots are staged, and the attending command copies the other volumes while the tasks still run.
+        PRECOPYING,
+        /// That command is ready for the tasks to stop.
+        PRECOPIED,
         /// The claims are held, and their tasks are stopping.
         STOPPING,
         /// The command that attends the handover copies the last changes.
         COPYING,
         /// That command has sealed its copies.
         COPIED,
-        /// The nodes verify that no container uses the volumes, and stage retained copies.
+        /// The nodes verify that no container uses the volumes, and that the retained copies are still staged.
         CHECKING,
-        /// The target replaces its paths, which cannot be undone.
+        /// The target replaces its paths one by one, which cannot be undone.
         REPLACING,
         /// The claims name the new copies, but the target has not reported them yet.
         ACTIVATING
@@ -84,6 +92,7 @@ public record VolumeHandover(
     public enum Signal {
         /// The attending command is still at work.
         RENEW,
+        PRECOPIED,
         COPIED,
         CANCEL
     }
@@ -191,26 +200,34 @@ public record VolumeHandover(
         return confirmation != null;
     }
 
+    public boolean hasSnapshots() {
+        return parts.stream().anyMatch(part -> part.snapshot() != null);
+    }
+
     public boolean automatic() {
         return attempt > 0;
     }
 
     /// Whether the leader has yet to commit it or to give it up.
     public boolean isUndecided() {
-        return state == State.FETCHING || holdsClaims();
+        return isPreparing() || holdsClaims();
+    }
+
+    private boolean isPreparing() {
+        return state == State.FETCHING || state == State.PRECOPYING || state == State.PRECOPIED;
     }
 
     public boolean holdsClaims() {
         return switch (state) {
             case STOPPING, COPYING, COPIED, CHECKING, REPLACING -> true;
-            case FETCHING, ACTIVATING, COMMITTED, FAILED -> false;
+            case FETCHING, PRECOPYING, PRECOPIED, ACTIVATING, COMMITTED, FAILED -> false;
         };
     }
 
     /// Whether it fails if its command falls silent.
     public boolean awaitsCommand() {
         return origin.attended()
-                && (state == State.FETCHING || state == State.STOPPING || state == State.COPYING);
+                && (isPreparing() || state == State.STOPPING || state == State.COPYING);
     }
 
     /// Whether the nodes have also cleaned up.

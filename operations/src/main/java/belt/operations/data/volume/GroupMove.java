@@ -78,12 +78,10 @@ public final class GroupMove {
         source.installRsync();
         target.installRsync();
         try (RsyncLink link = source.offer(parts.stream().map(Part::directory).toList(), target)) {
-            stage(link);
-            precopy();
-            handover.run(this::finish);
+            handover.run(() -> precopy(link), this::finish);
         } catch (BeltException e) {
             discard();
-            throw e.code() == VolumeProblem.COPY_FAILED
+            throw e.code() == VolumeProblem.COPY_FAILED && e.detail().isEmpty()
                     ? e.withDetail("its data is intact on " + source.name())
                     : e;
         } catch (InterruptedException e) {
@@ -178,7 +176,8 @@ public final class GroupMove {
         }
     }
 
-    private void precopy() throws InterruptedException {
+    private void precopy(RsyncLink link) throws InterruptedException {
+        stage(link);
         out.say("copying volume " + names() + " from " + source.name() + " to " + target.name());
         try (Progress progress = display.get()) {
             for (VolumeTransfer transfer : transfers) {
@@ -188,6 +187,9 @@ public final class GroupMove {
     }
 
     private void finish() throws InterruptedException {
+        for (ClaimedVolume volume : group) {
+            source.awaitTaskContainers(volume);
+        }
         requireIdleSource();
         try (Progress progress = display.get()) {
             for (VolumeTransfer transfer : transfers) {

@@ -38,9 +38,9 @@ public final class Handover {
     private static final Duration RENEWAL = Duration.ofSeconds(10);
     private static final Duration RELEASE_WAIT = Duration.ofSeconds(5);
 
-    /// Completes and seals the command's own copies while no task uses the volumes.
+    /// A pass over the command's own copies.
     @FunctionalInterface
-    interface FinalCopy {
+    interface CopyPass {
         void run() throws InterruptedException;
     }
 
@@ -142,19 +142,25 @@ public final class Handover {
 
     /// The same for a handover with copies that this command makes. Until they are sealed, the leader gives up if the command fails or falls
     /// silent, and the tasks start again where they were.
-    void run(FinalCopy finalCopy) throws InterruptedException {
+    ///
+    /// @param precopy runs after any download, while the tasks still run
+    /// @param finalCopy completes and seals the copies while no task uses the volumes
+    void run(CopyPass precopy, CopyPass finalCopy) throws InterruptedException {
+        boolean downloads = parts.values().stream().anyMatch(part -> part.snapshot() != null);
+        if (!downloads) {
+            precopy.run();
+        }
         check();
         var copied = new CountDownLatch(1);
         boolean handedOver = false;
         try {
             operations.submit(request(true));
             Thread.ofVirtual().name("volume-handover").start(() -> renewUntil(copied));
-            HandoverReport.requireNoFailure(
-                    operations.await(
-                            id,
-                            each -> each.state() == State.COPYING || each.hasEnded(),
-                            this::observe));
-            runFinalCopy(finalCopy);
+            if (downloads) {
+                runIn(State.PRECOPYING, precopy);
+                operations.signal(id, Signal.PRECOPIED);
+            }
+            runIn(State.COPYING, finalCopy);
             mayCommit = true;
             operations.signal(id, Signal.COPIED);
             handedOver = true;
@@ -168,9 +174,12 @@ public final class Handover {
     }
 
     /// Once the leader has given up, the copy fails too, for reasons that would mislead.
-    private void runFinalCopy(FinalCopy finalCopy) throws InterruptedException {
+    private void runIn(State state, CopyPass pass) throws InterruptedException {
+        HandoverReport.requireNoFailure(
+                operations.await(
+                        id, each -> each.state() == state || each.hasEnded(), this::observe));
         try {
-            finalCopy.run();
+            pass.run();
         } catch (BeltException e) {
             findQuietly().ifPresent(HandoverReport::requireNoFailure);
             throw e;

@@ -11,6 +11,7 @@ import belt.model.backup.VolumeHandover.State;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /// Puts the progress and the outcome of a handover into words.
 ///
@@ -18,24 +19,34 @@ import java.util.function.Consumer;
 record HandoverReport(VolumeHandover handover, Map<String, String> hostnames) {
     static String progress(VolumeHandover handover) {
         return switch (handover.state()) {
-            case FETCHING -> hasSnapshots(handover) ? "fetching the snapshot" : "starting";
-            case STOPPING -> "stopping the tasks";
+            case FETCHING ->
+                    handover.hasSnapshots()
+                            ? "fetching the snapshot"
+                            : handover.orders().isEmpty()
+                                    ? "starting"
+                                    : "preparing the retained copy";
+            case PRECOPYING -> "copying the other volumes";
+            case PRECOPIED, STOPPING -> "stopping the tasks";
             case COPYING -> "copying the last changes";
             case COPIED, CHECKING -> "checking for other containers";
             case REPLACING -> "replacing paths on the node";
-            case ACTIVATING -> "waiting for the node to activate the new copy";
+            case ACTIVATING ->
+                    "waiting for the node to activate the new copy" + describeObstacles(handover);
             case COMMITTED ->
                     !handover.error().isEmpty()
                             ? handover.error()
                             : !handover.hasEnded()
                                     ? "cleaning up"
-                                    : hasSnapshots(handover) ? "restored" : "moved";
+                                    : handover.hasSnapshots() ? "restored" : "moved";
             case FAILED -> handover.error();
         };
     }
 
-    private static boolean hasSnapshots(VolumeHandover handover) {
-        return handover.parts().stream().anyMatch(part -> part.snapshot() != null);
+    private static String describeObstacles(VolumeHandover handover) {
+        return handover.orders().stream()
+                .filter(order -> order.kind() == Kind.CHECK_ACTIVE && !order.error().isEmpty())
+                .map(order -> "; " + order.error())
+                .collect(Collectors.joining());
     }
 
     /// Says where the previous data is, for a handover that has ended.
@@ -111,7 +122,7 @@ record HandoverReport(VolumeHandover handover, Map<String, String> hostnames) {
                 "volume %s was not %s: %s"
                         .formatted(
                                 String.join(", ", handover.volumes()),
-                                hasSnapshots(handover) ? "restored" : "moved",
+                                handover.hasSnapshots() ? "restored" : "moved",
                                 handover.error());
         BeltException problem =
                 switch (handover.cause()) {

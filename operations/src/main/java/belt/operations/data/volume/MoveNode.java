@@ -3,12 +3,15 @@ package belt.operations.data.volume;
 import belt.client.ClusterClient;
 import belt.client.ContainerSummary;
 import belt.client.NodeSummary;
+import belt.client.ServiceSummary;
 import belt.client.VolumeSummary;
 import belt.core.BeltException;
 import belt.core.ClusterPorts;
 import belt.core.shell.PackageScripts;
 import belt.model.LocalVolume;
+import belt.model.NodeState;
 import belt.operations.access.api.Apis;
+import belt.operations.access.api.Polling;
 import belt.operations.workspace.invocation.Reporter;
 import belt.provider.Machine;
 import belt.provision.ssh.RemoteCommand;
@@ -20,7 +23,12 @@ import java.util.stream.Stream;
 
 /// The source or the target of a move.
 public record MoveNode(
-        Apis apis, Reporter out, NodeSummary node, Machine machine, SshSession session) {
+        Apis apis,
+        Polling polling,
+        Reporter out,
+        NodeSummary node,
+        Machine machine,
+        SshSession session) {
 
     String name() {
         return machine.name();
@@ -79,21 +87,43 @@ public record MoveNode(
         return Long.parseLong(blocks[0]) * Long.parseLong(blocks[1]);
     }
 
+    /// Waits, at most for the timeout, for the containers that have outlived the tasks of a held volume.
+    void awaitTaskContainers(ClaimedVolume volume) throws InterruptedException {
+        List<String> services = volume.services().stream().map(ServiceSummary::id).toList();
+        boolean _ =
+                polling.until(() ->
+                        users(volume.name()).stream()
+                                        .noneMatch(each -> services.contains(each.serviceId()))
+                                || !isStopping(volume.name()));
+    }
+
+    /// A node that has lost contact with the leader does not stop its tasks, and they start again if the handover fails.
+    private boolean isStopping(String volume) throws InterruptedException {
+        ClusterClient manager = apis.manager().client();
+        return manager.nodes().require(node.id()).state() != NodeState.DOWN
+                && manager.volumes().claims().stream()
+                        .anyMatch(claim -> claim.volume().equals(volume) && claim.moving());
+    }
+
     /// @throws BeltException.Conflict if a running container mounts the volume
     void requireUnused(String volume) {
+        List<ContainerSummary> users = users(volume);
+        if (!users.isEmpty()) {
+            throw new BeltException.Conflict(
+                            VolumeProblem.IN_USE,
+                            "container %s on %s uses volume %s without a claim"
+                                    .formatted(users.getFirst().name(), name(), volume))
+                    .withRemedy("belt --host " + name() + " docker ps --filter volume=" + volume);
+        }
+    }
+
+    private List<ContainerSummary> users(String volume) {
         if (api().disk().volumes().filter(report -> report.volumes().isEmpty()).isPresent()) {
-            return; // it may have no engine to ask
+            return List.of(); // it may have no engine to ask
         }
-        for (ContainerSummary container : api().volumes().containersWith(volume)) {
-            if (container.active()) {
-                throw new BeltException.Conflict(
-                                VolumeProblem.IN_USE,
-                                "container %s on %s uses volume %s without a claim"
-                                        .formatted(container.name(), name(), volume))
-                        .withRemedy(
-                                "belt --host " + name() + " docker ps --filter volume=" + volume);
-            }
-        }
+        return api().volumes().containersWith(volume).stream()
+                .filter(ContainerSummary::active)
+                .toList();
     }
 
     void installRsync() throws InterruptedException {

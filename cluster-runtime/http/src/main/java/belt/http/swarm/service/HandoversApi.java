@@ -113,6 +113,7 @@ public final class HandoversApi {
         VolumeHandover.Signal signal =
                 switch (parts.getLast()) {
                     case "renew" -> VolumeHandover.Signal.RENEW;
+                    case "precopied" -> VolumeHandover.Signal.PRECOPIED;
                     case "copied" -> VolumeHandover.Signal.COPIED;
                     case "cancel" -> VolumeHandover.Signal.CANCEL;
                     default -> throw ApiError.notFound("page not found");
