@@ -50,7 +50,7 @@ record HandoverRun(
     /// How long an attending command may be silent. With the interval of the loop, that makes a minute.
     private static final Duration LEASE = Duration.ofSeconds(55);
 
-    /// For staging without a download. A retained copy may have to be copied to the file system of an adopted path.
+    /// Unless a backup's timeout is longer. A retained copy may have to be copied to the file system of an adopted path.
     private static final Duration STAGING_TIMEOUT = Duration.ofHours(1);
 
     /// After this time, the target is asked why it has not activated its copies.
@@ -161,6 +161,7 @@ record HandoverRun(
     private static Duration stagingTimeout(List<SnapshotJobs.Source> sources) {
         return sources.stream()
                 .map(source -> source.job().backup().orElseThrow().timeout())
+                .filter(timeout -> timeout.compareTo(STAGING_TIMEOUT) > 0)
                 .max(Comparator.naturalOrder())
                 .orElse(STAGING_TIMEOUT);
     }
