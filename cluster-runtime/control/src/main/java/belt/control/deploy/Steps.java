@@ -287,8 +287,22 @@ record Steps(
     private void putClaims(DeploymentState next, List<ClaimChange> changes) {
         try {
             objects.claims(writer.storing(next)).put(changes);
-        } catch (BeltException.Conflict _) {
-            throw new StateWriter.Stale();
+        } catch (BeltException.Conflict e) {
+            // Unless a claim has just changed, a restore or a move has reserved it.
+            boolean changed =
+                    read(view ->
+                            changes.stream()
+                                    .anyMatch(each ->
+                                            view.claim(each.volume())
+                                                            .map(claim -> claim.meta().version())
+                                                            .orElse(0L)
+                                                    != each.version()));
+            throw changed
+                    ? new StateWriter.Stale()
+                    : new Failed(
+                            Failure.of(e)
+                                    .withKind(Failure.Kind.VOLUME_MOVING)
+                                    .withRemedy("belt op ls"));
         }
     }
 
