@@ -9,6 +9,8 @@ import belt.cli.hosts.ChangeGate.Change;
 import belt.daemon.testkit.FakeTask;
 import belt.daemon.testkit.FakeTasks;
 import belt.model.Availability;
+import belt.model.state.OperationRecord;
+import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Tag;
@@ -109,6 +111,45 @@ class NodeDrainTest {
             assertThat(exit.get()).isEqualTo(1);
             assertThat(first.err).contains("the drain was cancelled by ");
             hanging.lift();
+            cluster.assertWhole();
+        });
+    }
+
+    @Test
+    void aRequestWhoseResponseIsLostIsRepeated(SharedCluster shared) throws Throwable {
+        shared.use(cluster -> {
+            String worker = cluster.workers().getFirst();
+            int drains = cluster.api().drains().list().size();
+            cluster.gate().loseResponse(REQUEST.what());
+            cluster.belt("node drain " + worker);
+
+            assertThat(cluster.api().drains().list()).hasSize(drains + 1);
+            cluster.belt("node update --availability active " + worker);
+            cluster.assertWhole();
+        });
+    }
+
+    @Test
+    void resumingADrainWithoutVolumesToMoveFinishesItsRecord(SharedCluster shared)
+            throws Throwable {
+        shared.use(cluster -> {
+            String worker = cluster.workers().getFirst();
+            Instant now = Instant.now();
+            cluster.api()
+                    .resources()
+                    .put(
+                            OperationRecord.KIND,
+                            "900",
+                            new OperationRecord(
+                                    OperationRecord.State.INTERRUPTED,
+                                    "ada@laptop",
+                                    "belt node drain " + worker,
+                                    now,
+                                    now,
+                                    ""));
+            cluster.belt("op attach 900");
+
+            cluster.belt("node update --availability active " + worker);
             cluster.assertWhole();
         });
     }

@@ -1,23 +1,30 @@
 package belt.cli;
 
+import static belt.cli.Interruption.KILL;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import belt.cli.command.Exit;
+import belt.cli.hosts.ChangeGate.Change;
 import belt.client.NodeSummary;
 import belt.daemon.testkit.FakeTask;
 import belt.daemon.testkit.FakeTasks;
 import belt.model.Availability;
+import belt.model.NodeId;
+import belt.model.drain.Drain;
 import belt.operations.workspace.state.Access;
 import belt.operations.workspace.state.ClusterState;
 import belt.provider.Machine;
+import belt.store.Action;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Removes machines while nodes are dead, never stop their tasks, or fail to start new ones.
 @Tag("full")
 class ShrinkingTest {
+    private static final Change REQUEST = new Change("POST /belt/v1/drains", 1);
     private static final String UP = "up --accept-risk data-loss --timeout ";
 
     @Test
@@ -38,6 +45,74 @@ class ShrinkingTest {
             cluster.belt(rm);
             assertThat(cluster.nodes()).hasSize(1);
             assertThat(tasks.running()).hasSize(2).allMatch(FakeTask.onNode("node1"));
+        }
+    }
+
+    @Test
+    void rmDrainsAWorkerThatHasReturnedAndDemotesAManagerThatIsDown() throws Exception {
+        try (var cluster =
+                HostedCluster.start(
+                        4, "swarm join --manager node1 node2", "swarm join node1 'node[3:4]'")) {
+            cluster.host("node3").switchOff();
+            markDown(cluster, "node3");
+            BeltRun run = cluster.operator();
+            run.env.remove("BELT_YES");
+            run.confirmAfter(() -> {
+                cluster.host("node3").switchOn();
+                cluster.await("node3", () -> cluster.node("node3").ready());
+                markDown(cluster, "node2");
+            });
+            run.belt(0, "rm", "node[2:4]");
+
+            assertThat(cluster.api().drains().list().getFirst().value().members())
+                    .extracting(Drain.Member::hostname)
+                    .contains("node3", "node4");
+            assertThat(cluster.nodes()).hasSize(1);
+        }
+    }
+
+    private static void markDown(HostedCluster cluster, String node) {
+        Action down =
+                new Action.SetNodeDown(
+                        new NodeId(cluster.node(node).id()), true, "heartbeat failure");
+        cluster.hosts().nodes().leader().manager().raft().propose(List.of(down)).join();
+    }
+
+    @Test
+    void aKilledRmNamesTheMachinesThatItHasNotRemoved() throws Exception {
+        try (var cluster = HostedCluster.start(3, "swarm join node1 'node[2:3]'")) {
+            KILL.interrupt(cluster, "rm --accept-risk data-loss 'node[2:3]'", REQUEST, () -> {});
+            String id = Drain.operationId(cluster.api().drains().list().getFirst().name());
+
+            assertThat(cluster.belt(Exit.FAILED, "op attach --timeout 1s " + id).err)
+                    .contains("drained but not removed", "belt rm node2 node3");
+            assertThat(cluster.belt("op ls").out)
+                    .containsPattern(id + "\\s+paused.*drained but not removed");
+
+            cluster.belt("rm --accept-risk data-loss node2 node3");
+            cluster.belt("op attach " + id);
+        }
+    }
+
+    @Test
+    void cancellingAKilledUpOrReplacementStopsItsDrain() throws Exception {
+        try (var cluster = HostedCluster.start(4, "swarm join node1 'node[2:3]'")) {
+            var state = new ClusterState(cluster.folder().resolve(".belt/demo"), Access.READ_WRITE);
+            Files.write(
+                    state.folder().resolve("made-by-up"),
+                    state.inventory().machines().stream().map(Machine::id).toList());
+            cluster.belt("service create -d --name web --replicas 3 hello");
+            cluster.hosts().nodes().awaitRunning("web", 3);
+            cluster.hosts().nodes().tasks().hang(FakeTasks.Step.START, FakeTask.ofService("web"));
+            describe(cluster, "");
+
+            for (String line : List.of("node replace node2 node4", UP + "1m")) {
+                String cancel = KILL.cut(cluster, line, REQUEST).replace("attach", "cancel");
+                assertThat(cluster.belt(cancel).err).containsPattern("drain/\\w+ was cancelled");
+                assertThat(cluster.api().drains().list())
+                        .noneMatch(each -> each.value().state().isOpen());
+                assertThat(cluster.node("node3").availability()).isNotEqualTo(Availability.DRAIN);
+            }
         }
     }
 

@@ -455,7 +455,8 @@ public final class CannedApi implements AutoCloseable {
                                 .toList(),
                         "",
                         List.of(),
-                        List.of());
+                        List.of(),
+                        "");
         return """
         [{"Name":"%s","Version":1,"CreatedAt":"2026-05-04T10:00:00Z","UpdatedAt":"2026-05-04T10:00:00Z","Payload":"%s"}]\
         """

@@ -23,6 +23,7 @@ public final class ChangeGate {
     private @Nullable Change watched;
     private Runnable action = () -> {};
     private boolean shut;
+    private @Nullable String unanswered;
     private int demotions;
     private final List<GatedApi> demoted = new ArrayList<>();
 
@@ -31,6 +32,7 @@ public final class ChangeGate {
         passed.clear();
         watched = null;
         shut = false;
+        unanswered = null;
         demotions = 0;
         demoted.clear();
     }
@@ -52,6 +54,19 @@ public final class ChangeGate {
     public synchronized void at(Change change, Runnable action) {
         this.watched = change;
         this.action = action;
+    }
+
+    /// The next such request takes effect, but its connection breaks before the response.
+    public synchronized void loseResponse(String what) {
+        unanswered = what;
+    }
+
+    synchronized boolean losesResponse(String what) {
+        boolean loses = what.equals(unanswered);
+        if (loses) {
+            unanswered = null;
+        }
+        return loses;
     }
 
     /// Lets no further change pass.

@@ -37,6 +37,10 @@ record GatedApi(ApiHandler api, ChangeGate gate) implements ApiHandler {
             exchange.cut(new IOException("belt is shut out"));
             return;
         }
+        if (gate.losesResponse(what)) {
+            exchange.body(1 << 20);
+            exchange.disconnect();
+        }
         boolean done = false;
         try {
             api.answer(exchange);

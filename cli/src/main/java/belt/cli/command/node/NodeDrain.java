@@ -128,12 +128,13 @@ final class NodeDrain implements Command {
                                             nodes,
                                             claims.forDrain(reassignments)));
                 };
+        OperationRecorder recorder =
+                membership.operationRecorder(call.again(), call.interrupts()::cancelled);
         if (moves.isEmpty()) {
             start.run(Progress.NONE);
+            recorder.nothingLeft();
         } else { // this command copies the data, so another one has to continue if it ends
-            membership
-                    .operationRecorder(call.again(), call.interrupts()::cancelled)
-                    .run(Progress.NONE, start);
+            recorder.run(Progress.NONE, start);
         }
         started.getFirst().awaitEmpty();
         claims.awaitAfterDrain(reassignments);

@@ -13,6 +13,7 @@ import belt.model.ServiceSpec;
 import belt.operations.access.api.Apis;
 import belt.operations.access.api.LeaderOperations;
 import belt.operations.membership.MembershipWiring;
+import belt.operations.membership.member.OperationDrains;
 import belt.operations.membership.tracking.ClusterOperation;
 import belt.operations.membership.tracking.OperationProblem;
 import belt.operations.membership.tracking.OperationRecords;
@@ -20,6 +21,7 @@ import belt.operations.membership.upgrade.InterruptedUpgrades;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.plan.Phrase;
 import belt.operations.workspace.plan.PlannedChange;
+import java.util.List;
 import java.util.Optional;
 
 /// `belt op cancel`.
@@ -100,18 +102,29 @@ final class OpCancel implements Command {
             call.out().next("belt op attach " + operation.id());
         } else if (operation.state().active()) {
             records.cancel(operation);
+            // Its command may have been killed less than a minute ago.
+            cancelDrains(call, apis, operation, records.list(call.io().clock().instant()));
             call.out().say("operation " + operation.id() + " will stop after its current step");
             call.out().next("belt op attach " + operation.id());
         } else {
+            List<ClusterOperation> all = records.list(call.io().clock().instant());
+            cancelDrains(call, apis, operation, all);
             boolean others =
-                    records.list(call.io().clock().instant()).stream()
-                            .anyMatch(each -> each.seen() != null && each.state().active());
+                    all.stream().anyMatch(each -> each.seen() != null && each.state().active());
             if (!others) { // theirs may be drained as well
                 InterruptedUpgrades.release(apis).forEach(call.out()::say);
             }
             records.remove(operation);
             call.out().say("operation " + operation.id() + " was removed");
         }
+    }
+
+    private static void cancelDrains(
+            Call call, Apis apis, ClusterOperation operation, List<ClusterOperation> all)
+            throws InterruptedException {
+        new OperationDrains(apis)
+                .cancel(operation, all)
+                .forEach(id -> call.out().say(id + " was cancelled"));
     }
 
     private static ServiceGuard confirmRollback(

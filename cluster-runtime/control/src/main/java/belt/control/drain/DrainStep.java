@@ -3,8 +3,11 @@ package belt.control.drain;
 import belt.control.ops.DrainChange;
 import belt.model.Availability;
 import belt.model.ClaimChange;
+import belt.model.ClusterRestore;
 import belt.model.ContainerSpec;
 import belt.model.Node;
+import belt.model.NodeId;
+import belt.model.NodeState;
 import belt.model.Service;
 import belt.model.ServiceId;
 import belt.model.Task;
@@ -60,6 +63,18 @@ final class DrainStep {
     }
 
     void run() {
+        if (drain.state() != State.REVERTING
+                && !drain.incarnation()
+                        .equals(view.restore().map(ClusterRestore::incarnation).orElse(""))) {
+            // What the operator agreed to no longer holds, and the original cluster may have
+            // continued it.
+            change.abort(
+                    new Failure(
+                            Cause.INTERFERENCE,
+                            "the cluster was restored from a backup that was taken during this drain",
+                            ""));
+            return;
+        }
         switch (drain.state()) {
             case DRAINING -> drain();
             case HELD -> hold();
@@ -409,11 +424,8 @@ final class DrainStep {
                             .flatMap(volume -> view.claim(volume).stream())
                             .filter(claim -> claim.node().equals(each.from()))
                             .toList()) {
-                if (claim.moving() || view.node(each.to()).isEmpty()) {
-                    String reason =
-                            claim.moving()
-                                    ? "another command is moving it"
-                                    : "its new node has left the cluster";
+                String reason = findObstacle(claim, each.to()).orElse(null);
+                if (reason != null) {
                     change.abort(
                             new Failure(
                                     Cause.INTERFERENCE,
@@ -433,5 +445,18 @@ final class DrainStep {
         }
         claims.forEach(change::reassign);
         change.complete();
+    }
+
+    private Optional<String> findObstacle(VolumeClaim claim, NodeId to) {
+        if (claim.moving()) {
+            return Optional.of("another command is moving it");
+        }
+        Node target = view.node(to).orElse(null);
+        if (target == null) {
+            return Optional.of("its new node has left the cluster");
+        }
+        return target.status().state() == NodeState.DOWN
+                ? Optional.of("its new node " + target.description().hostname() + " is down")
+                : Optional.empty();
     }
 }

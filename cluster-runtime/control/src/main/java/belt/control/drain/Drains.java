@@ -3,6 +3,7 @@ package belt.control.drain;
 import belt.control.loop.ControlLoop;
 import belt.control.loop.Outbox;
 import belt.control.ops.DrainChange;
+import belt.model.Availability;
 import belt.model.Node;
 import belt.model.TypedResource;
 import belt.model.drain.Drain;
@@ -40,7 +41,7 @@ public final class Drains implements ControlLoop {
     private Instant openedAt = Instant.EPOCH;
     private @Nullable Instant due;
     private Instant restUntil = Instant.EPOCH;
-    private boolean anyOpen;
+    private boolean watchesNodes;
     private boolean proposing;
 
     public Drains(Outbox outbox, InstantSource clock) {
@@ -75,7 +76,7 @@ public final class Drains implements ControlLoop {
             case Change.OfResource(_, var after) ->
                     after != null && after.kind().equals(Drain.KIND.name());
             case Change.OfNode(var before, var after) ->
-                    anyOpen && changesAvailability(before, after);
+                    watchesNodes && changesAvailability(before, after);
             default -> false;
         };
     }
@@ -120,7 +121,8 @@ public final class Drains implements ControlLoop {
                         .filter(each -> each.value().state().isOpen())
                         .sorted(Comparator.comparing(each -> each.value().progressAt()))
                         .toList();
-        anyOpen = !open.isEmpty();
+        watchesNodes =
+                !open.isEmpty() || all.stream().anyMatch(each -> awaitsRemoval(view, each.value()));
         var tasks = new TaskSurvey(view, now, openedAt);
         for (TypedResource<Drain> each : open) {
             var change = new DrainChange(view, each, open, now);
@@ -136,7 +138,9 @@ public final class Drains implements ControlLoop {
         }
         Optional<TypedResource<Drain>> oldest =
                 all.stream()
-                        .filter(each -> !each.value().state().isOpen())
+                        .filter(each ->
+                                !each.value().state().isOpen()
+                                        && !awaitsRemoval(view, each.value()))
                         .min(Comparator.comparing(Drains::expiry));
         due =
                 open.stream().anyMatch(each -> awaitsTasks(each.value()))
@@ -152,6 +156,14 @@ public final class Drains implements ControlLoop {
     private static boolean awaitsTasks(Drain drain) {
         return drain.state() != Drain.State.HELD
                 || !drain.membersAt(Drain.Stage.RETURNING).isEmpty();
+    }
+
+    /// Such a drain is kept, because it may be the only sign that its command was killed.
+    private static boolean awaitsRemoval(View view, Drain drain) {
+        return drain.state() == Drain.State.DONE
+                && drain.leaving().stream()
+                        .flatMap(member -> view.node(member.node()).stream())
+                        .anyMatch(node -> node.spec().availability() == Availability.DRAIN);
     }
 
     private static Instant expiry(TypedResource<Drain> ended) {

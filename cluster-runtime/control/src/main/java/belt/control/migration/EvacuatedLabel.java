@@ -1,6 +1,7 @@
 package belt.control.migration;
 
 import belt.model.Availability;
+import belt.model.ClusterRestore;
 import belt.model.Node;
 import belt.model.NodeSettings;
 import belt.model.ServiceVolumes;
@@ -60,7 +61,8 @@ final class EvacuatedLabel {
                             List.of(member),
                             "",
                             List.of(),
-                            List.of());
+                            List.of(),
+                            view.restore().map(ClusterRestore::incarnation).orElse(""));
             actions.add(
                     new Action.PutResource(
                             Drain.KIND.encode(node.id().value().substring(0, NAME_LENGTH), drain),

@@ -258,7 +258,10 @@ public final class DrainChange {
         }
         end();
         for (TypedResource<Drain> other : others) {
-            List<Member> changed = other.value().members().stream().map(this::keptDrained).toList();
+            List<Member> changed =
+                    other.value().members().stream()
+                            .map(member -> keptDrained(other.value(), member))
+                            .toList();
             if (!changed.equals(other.value().members())) {
                 further.add(
                         new Action.PutResource(
@@ -268,11 +271,14 @@ public final class DrainChange {
         }
     }
 
-    private Member keptDrained(Member other) {
-        Member own = members.get(other.node());
-        return own != null && own.stage() == Stage.EMPTY
-                ? other.withFormer(Availability.DRAIN)
-                : other;
+    /// A migrated hold may be that of an interrupted `node drain`, which no command would release.
+    private Member keptDrained(Drain other, Member member) {
+        Member own = members.get(member.node());
+        if (own == null || own.stage() != Stage.EMPTY) {
+            return member;
+        }
+        Member kept = member.withFormer(Availability.DRAIN);
+        return other.isMigrated() ? kept.at(Stage.RELEASED) : kept;
     }
 
     /// Ends a maintenance that has no node left.
@@ -329,7 +335,8 @@ public final class DrainChange {
                         members(),
                         reason,
                         warnings,
-                        failures);
+                        failures,
+                        drain.incarnation());
         var actions = new ArrayList<Action>();
         actions.add(
                 new Action.PutResource(

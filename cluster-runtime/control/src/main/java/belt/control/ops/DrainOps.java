@@ -1,5 +1,6 @@
 package belt.control.ops;
 
+import belt.model.ClusterRestore;
 import belt.model.Membership;
 import belt.model.Node;
 import belt.model.NodeId;
@@ -56,7 +57,8 @@ public final class DrainOps {
                 request.nodes().stream().distinct().map(id -> member(view, id)).toList(),
                 "",
                 List.of(),
-                List.of());
+                List.of(),
+                view.restore().map(ClusterRestore::incarnation).orElse(""));
     }
 
     private static Drain.Member member(View view, NodeId id) {

@@ -9,7 +9,9 @@ import belt.control.Specs;
 import belt.control.SteppedCluster;
 import belt.control.migration.StateMigration;
 import belt.control.ops.DrainChange;
+import belt.model.ClusterRestore;
 import belt.model.Edit;
+import belt.model.NodeId;
 import belt.model.PastChange;
 import belt.model.Placement;
 import belt.model.ServiceId;
@@ -18,6 +20,7 @@ import belt.model.drain.Drain.Cause;
 import belt.model.drain.Drain.Purpose;
 import belt.model.drain.Drain.Stage;
 import belt.model.drain.Drain.State;
+import belt.model.drain.DrainRequest;
 import belt.store.Action;
 import java.time.Duration;
 import java.util.List;
@@ -225,6 +228,95 @@ class DrainsTest {
         large.ops.cancel("a");
         assertThat(large.drain("a").state()).isEqualTo(State.FAILED);
         assertThat(large.availabilities()).containsOnly(ACTIVE);
+    }
+
+    private void startReassigning(String name) {
+        world.start(
+                new DrainRequest(
+                        name,
+                        Purpose.DRAIN,
+                        List.of(world.id("n1")),
+                        DrainedCluster.TIMEOUT,
+                        List.of(
+                                new Drain.Reassignment(
+                                        List.of("data1"), world.id("n1"), world.id("n2")))));
+    }
+
+    private NodeId holderOfData() {
+        return cluster.store.read(view -> view.claim("data1")).orElseThrow().node();
+    }
+
+    @Test
+    void aRestoredClusterEndsTheDrainsOfItsBackup() {
+        world.deployDatabase("n1");
+        cluster.alive.remove(world.id("n1"));
+        startReassigning("a");
+        world.start("b", Purpose.MAINTENANCE, "n3");
+        world.pass(1);
+        assertThat(world.availabilities()).containsExactly(DRAIN, ACTIVE, DRAIN, ACTIVE);
+
+        cluster.stopLeading();
+        cluster.propose(
+                new Action.PutResource(
+                        ClusterRestore.KIND.encode(
+                                ClusterRestore.NAME, ClusterRestore.of(List.of(), false)),
+                        Action.ANY_VERSION));
+        cluster.alive.add(world.id("n1"));
+        cluster.lead();
+        world.pass(1);
+        assertFailed("a", Cause.INTERFERENCE, "restored from a backup");
+        assertFailed("b", Cause.INTERFERENCE, "restored from a backup");
+        assertThat(world.availabilities()).containsOnly(ACTIVE);
+        assertThat(holderOfData()).isEqualTo(world.id("n1"));
+
+        startReassigning("c");
+        world.pass(1);
+        assertThat(holderOfData()).isEqualTo(world.id("n2"));
+    }
+
+    @Test
+    void noClaimGoesToANodeThatIsDown() {
+        world.deployDatabase("n1");
+        cluster.down(world.id("n2"));
+        startReassigning("a");
+        world.pass(1);
+
+        assertFailed("a", Cause.INTERFERENCE, "its new node n2 is down");
+        assertThat(holderOfData()).isEqualTo(world.id("n1"));
+        assertThat(world.availability("n1")).isEqualTo(ACTIVE);
+    }
+
+    @Test
+    void aFinishedRemovalIsKeptWhileItsNodeWaits() {
+        world.start("a", Purpose.REMOVAL, "n1");
+        cluster.pass(Duration.ofHours(2));
+        assertThat(world.drain("a").state()).isEqualTo(State.DONE);
+
+        cluster.availability(world.id("n1"), ACTIVE);
+        world.pass(1);
+        assertThat(cluster.store.<Optional<Drain>>read(view -> view.find(Drain.KIND, "a")))
+                .isEmpty();
+    }
+
+    @Test
+    void repeatingTheDrainOfAnOlderBeltEndsItsMigratedHold() {
+        cluster.stopLeading();
+        NodeId node = world.id("n1");
+        cluster.propose(
+                new Action.SetNodeSpec(
+                        node,
+                        cluster.node(node)
+                                .spec()
+                                .withLabel("belt.evacuated", "active")
+                                .withAvailability(DRAIN),
+                        Action.ANY_VERSION));
+        StateMigration.run(cluster.store, cluster.log);
+        cluster.lead();
+        world.start("a", Purpose.DRAIN, "n1");
+        world.pass(1);
+
+        assertThat(cluster.store.read(DrainChange::listOpen)).isEmpty();
+        assertThat(world.availability("n1")).isEqualTo(DRAIN);
     }
 
     @Test

@@ -21,6 +21,7 @@ import java.util.stream.Stream;
 /// @param progressAt when a node last reached another stage; the deadline counts from here
 /// @param waiting which other drain keeps it from continuing, in words; empty if none does
 /// @param warnings what it has stopped waiting for
+/// @param incarnation that of the cluster at the start; empty if it was never restored from a backup
 public record Drain(
         Purpose purpose,
         String who,
@@ -32,7 +33,8 @@ public record Drain(
         List<Member> members,
         String waiting,
         List<String> warnings,
-        List<Failure> failures) {
+        List<Failure> failures,
+        String incarnation) {
     public static final ResourceType<Drain> KIND =
             new ResourceType<>(
                     "drain",
@@ -178,6 +180,18 @@ public record Drain(
         return former;
     }
 
+    /// Whether it stands for the node label of an older belt, which does not say what command has left it.
+    public boolean isMigrated() {
+        return purpose == Purpose.MAINTENANCE && command.isEmpty();
+    }
+
+    /// The empty members that its command has to remove from the cluster, or has already removed.
+    public List<Member> leaving() {
+        return purpose == Purpose.REMOVAL || purpose == Purpose.REPLACEMENT
+                ? membersAt(Stage.EMPTY)
+                : List.of();
+    }
+
     public List<Member> membersAt(Stage stage) {
         return members.stream().filter(member -> member.stage() == stage).toList();
     }
@@ -194,6 +208,7 @@ public record Drain(
                 other,
                 waiting,
                 warnings,
-                failures);
+                failures,
+                incarnation);
     }
 }

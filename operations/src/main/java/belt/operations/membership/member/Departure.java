@@ -49,7 +49,7 @@ public final class Departure {
 
     /// Nodes that are down need no drain, so they can also be removed by managers that have yet to be upgraded.
     ///
-    /// @param nodes the nodes of the machines
+    /// @param nodes the nodes of the machines, listed just now: one that is down is removed without a drain
     /// @return one outcome for each machine
     public List<Outcome<Machine>> run(
             List<String> machines,
@@ -66,7 +66,9 @@ public final class Departure {
         try {
             // Demoting a live manager before a dead or stalled one could cost the quorum.
             demote(nodes.stream().filter(node -> !node.votes()).toList());
-            changes.removeAll(nodes.stream().filter(node -> !needsDrain(node)).toList());
+            List<NodeSummary> idle = nodes.stream().filter(node -> !needsDrain(node)).toList();
+            demote(idle.stream().filter(NodeSummary::votes).toList());
+            changes.removeAll(idle);
             while (drain != null && !remaining.isEmpty()) {
                 if (deletable.size() * DELETIONS >= machines.size()) {
                     delete(deletion);

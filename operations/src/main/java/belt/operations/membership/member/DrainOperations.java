@@ -1,7 +1,11 @@
 package belt.operations.membership.member;
 
+import belt.client.NodeSummary;
 import belt.core.BeltException;
+import belt.core.Deadline;
 import belt.core.NameRanges;
+import belt.core.ShellWords;
+import belt.model.Availability;
 import belt.model.NodeId;
 import belt.model.TypedResource;
 import belt.model.drain.Drain;
@@ -13,16 +17,25 @@ import belt.operations.access.api.LeaderOperations;
 import belt.operations.membership.tracking.ClusterOperation;
 import belt.operations.membership.tracking.OperationProblem;
 import belt.operations.membership.tracking.OperationRecords;
+import java.time.Duration;
 import java.time.InstantSource;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /// The leader's drains in `belt op`.
 public record DrainOperations(Apis apis, Drainer drainer, InstantSource clock)
         implements LeaderOperations {
+    /// How long {@link #follow} gives a command that is still running to remove its next empty node.
+    private static final Duration REMOVAL_TIME = Duration.ofSeconds(30);
+
+    private static final Duration INTERVAL = Duration.ofMillis(500);
+
     @Override
     public String kind() {
         return Drain.KIND.name();
@@ -31,16 +44,51 @@ public record DrainOperations(Apis apis, Drainer drainer, InstantSource clock)
     /// Omits the finished waves of upgrades, which have a record of their own.
     @Override
     public List<Entry> list() throws InterruptedException {
-        return apis.manager().client().drains().list().stream()
+        List<TypedResource<Drain>> drains = apis.manager().client().drains().list();
+        List<NodeSummary> nodes =
+                drains.stream().allMatch(each -> each.value().leaving().isEmpty())
+                        ? List.of()
+                        : apis.recentManager().nodes().list();
+        return drains.stream()
                 .filter(each ->
                         each.value().purpose() != Drain.Purpose.MAINTENANCE
                                 || each.value().state() != Drain.State.DONE)
                 .sorted(Comparator.comparing(each -> each.meta().createdAt()))
-                .map(DrainOperations::entry)
+                .map(each -> entry(each, notRemoved(each.value(), nodes)))
                 .toList();
     }
 
-    private static Entry entry(TypedResource<Drain> stored) {
+    /// The nodes of a finished drain that still wait for its command to remove them.
+    private static List<NodeSummary> notRemoved(Drain drain, List<NodeSummary> nodes) {
+        if (drain.state() != Drain.State.DONE) {
+            return List.of();
+        }
+        Set<String> leaving =
+                drain.leaving().stream()
+                        .map(member -> member.node().value())
+                        .collect(Collectors.toSet());
+        return nodes.stream()
+                .filter(node ->
+                        leaving.contains(node.id()) && node.availability() == Availability.DRAIN)
+                .sorted(Comparator.comparing(NodeSummary::hostname))
+                .toList();
+    }
+
+    private static String notRemovedText(List<NodeSummary> left) {
+        return NameRanges.summarize(left.stream().map(NodeSummary::hostname).toList())
+                + ": drained but not removed";
+    }
+
+    /// The original `belt rm` may name machines that are gone.
+    private String again(Drain drain, List<NodeSummary> left) {
+        return drain.command().startsWith("belt rm ")
+                ? "belt rm "
+                        + ShellWords.join(
+                                left.stream().map(apis.machineNodes(left)::nameOf).toList())
+                : drain.command();
+    }
+
+    private Entry entry(TypedResource<Drain> stored, List<NodeSummary> left) {
         Drain drain = stored.value();
         OperationRecord.State state =
                 switch (drain.state()) {
@@ -50,16 +98,19 @@ public record DrainOperations(Apis apis, Drainer drainer, InstantSource clock)
                                     ? OperationRecord.State.PAUSED
                                     : OperationRecord.State.RUNNING;
                     case REVERTING -> OperationRecord.State.CANCELLING;
-                    case DONE -> OperationRecord.State.DONE;
+                    case DONE ->
+                            left.isEmpty()
+                                    ? OperationRecord.State.DONE
+                                    : OperationRecord.State.PAUSED;
                     case FAILED -> OperationRecord.State.FAILED;
                 };
         return new Entry(
                 Drain.operationId(stored.name()),
                 state,
                 drain.who(),
-                drain.command(),
+                left.isEmpty() ? drain.command() : again(drain, left),
                 stored.meta().createdAt(),
-                progress(drain));
+                left.isEmpty() ? progress(drain) : notRemovedText(left));
     }
 
     private static boolean isHeld(Drain drain) {
@@ -102,7 +153,7 @@ public record DrainOperations(Apis apis, Drainer drainer, InstantSource clock)
         };
     }
 
-    /// Ends when the nodes are empty, also if an upgrade has yet to release them.
+    /// Ends when the nodes are empty, also if an upgrade has yet to release them. Fails if no command removes those that are to leave.
     @Override
     public void follow(String id, Progress progress) throws InterruptedException {
         var shown = new HashMap<NodeId, Stage>();
@@ -118,6 +169,29 @@ public record DrainOperations(Apis apis, Drainer drainer, InstantSource clock)
         Drainer.requireNoFailure(drain);
         if (isHeld(drain)) {
             progress.note("the nodes stay drained until their upgrade continues or is cancelled");
+        }
+        if (!drain.leaving().isEmpty()) {
+            awaitRemoval(drain);
+        }
+    }
+
+    private void awaitRemoval(Drain drain) throws InterruptedException {
+        Duration patience = Collections.min(List.of(REMOVAL_TIME, drainer.timeout()));
+        Deadline deadline = Deadline.in(patience);
+        List<NodeSummary> left = notRemoved(drain, apis.recentManager().nodes().list());
+        while (!left.isEmpty()) {
+            if (!deadline.pause(INTERVAL)) {
+                throw new BeltException.OperationFailed(
+                                OperationProblem.FAILED, notRemovedText(left))
+                        .withDetail(
+                                "the command that started the drain removes them; if it is no longer running, run it again")
+                        .withRemedy(again(drain, left));
+            }
+            int before = left.size();
+            left = notRemoved(drain, apis.recentManager().nodes().list());
+            if (left.size() < before) {
+                deadline = Deadline.in(patience);
+            }
         }
     }
 

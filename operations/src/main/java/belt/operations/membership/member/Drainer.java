@@ -1,5 +1,6 @@
 package belt.operations.membership.member;
 
+import belt.client.ClusterClient;
 import belt.client.NodeSummary;
 import belt.core.BeltException;
 import belt.core.RandomId;
@@ -15,9 +16,11 @@ import belt.operations.workspace.cluster.OperateProblem;
 import belt.operations.workspace.invocation.Reporter;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /// Asks the leader for drains, and follows them. The leader decides when a node is drained, and when a drain has failed.
 ///
@@ -36,6 +39,8 @@ public record Drainer(
         return started;
     }
 
+    /// Repeats a request whose response is lost, and cancels the drain if it gives up.
+    ///
     /// @throws BeltException.Refused if the managers have to be upgraded first
     public Started start(
             Drain.Purpose purpose, List<NodeSummary> nodes, List<Drain.Reassignment> reassignments)
@@ -49,9 +54,29 @@ public record Drainer(
                         nodes.stream().map(node -> new NodeId(node.id())).toList(),
                         timeout,
                         reassignments);
-        apis.changeThroughElections(
-                "the drain has started", manager -> manager.drains().start(request));
-        return new Started(this, request.name(), managesDns);
+        var started = new Started(this, request.name(), managesDns);
+        var mayHaveStarted = new AtomicBoolean();
+        try {
+            polling.require(
+                    "the drain has started",
+                    OperateProblem.NOT_READY,
+                    () -> {
+                        ClusterClient manager = apis.manager().client();
+                        try {
+                            manager.drains().start(request);
+                            return true;
+                        } catch (BeltException.Unreachable | BeltException.OperationFailed e) {
+                            mayHaveStarted.set(true);
+                            throw e;
+                        }
+                    });
+        } catch (BeltException | InterruptedException e) {
+            if (mayHaveStarted.get()) {
+                started.cancel();
+            }
+            throw e;
+        }
+        return started;
     }
 
     /// Ends the maintenance of nodes, and restores their availability. It also works after Ctrl-C.
@@ -196,12 +221,19 @@ public record Drainer(
                 drainer.apis.changeThroughElections(
                         "the drain is cancelled", manager -> manager.drains().cancel(name));
             } catch (BeltException e) {
-                drainer.out.warn(
-                        "the drain continues in the cluster ("
-                                + e.getMessage()
-                                + "): belt op cancel "
-                                + Drain.operationId(name));
+                warnOfDrain(e.getMessage());
+            } catch (InterruptedException e) {
+                warnOfDrain("interrupted while cancelling it");
+                throw e;
             }
+        }
+
+        private void warnOfDrain(@Nullable String reason) {
+            drainer.out.warn(
+                    "the drain continues in the cluster ("
+                            + reason
+                            + "): belt op cancel "
+                            + Drain.operationId(name));
         }
     }
 }

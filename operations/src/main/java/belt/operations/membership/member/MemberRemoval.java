@@ -15,8 +15,10 @@ import belt.provider.Machine;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Takes machines' nodes out of a cluster that keeps running: managers are demoted before their machines are removed,
 /// and the nodes are removed from the cluster's records afterwards.
@@ -59,7 +61,10 @@ public final class MemberRemoval {
             List<String> machines, Departure departure, Departure.Deletion deletion)
             throws InterruptedException {
         List<NodeSummary> current =
-                machines.stream().flatMap(name -> mapping.findOfMachine(name).stream()).toList();
+                listAgain(
+                        machines.stream()
+                                .flatMap(name -> mapping.findOfMachine(name).stream())
+                                .toList());
         List<NodeSummary> drained =
                 current.stream().filter(NodeSummary::ready).count() > 1 ? current : List.of();
         Set<String> departing = drained.stream().map(NodeSummary::id).collect(Collectors.toSet());
@@ -72,6 +77,16 @@ public final class MemberRemoval {
 
         forget(others, OutcomeSummary.values(outcomes));
         return outcomes;
+    }
+
+    /// A node that was down when the removal was planned may be running tasks again.
+    private List<NodeSummary> listAgain(List<NodeSummary> planned) throws InterruptedException {
+        if (planned.size() < 2) {
+            return planned;
+        }
+        Map<String, NodeSummary> now =
+                changes.list().stream().collect(Collectors.toMap(NodeSummary::id, node -> node));
+        return planned.stream().flatMap(node -> Stream.ofNullable(now.get(node.id()))).toList();
     }
 
     private void demote(List<NodeSummary> others) throws InterruptedException {
