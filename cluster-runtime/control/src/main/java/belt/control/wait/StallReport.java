@@ -81,12 +81,15 @@ record StallReport(View view, Service service) {
                         .withRemedy("belt why " + name));
     }
 
-    /// Names the node of the task that has waited longest. The text does not change while it waits, and is empty if no task is slow.
+    /// Names the node of the task that has waited longest. The text does not change while it waits, and is empty unless the task is slow or its node
+    /// has a condition.
     String slowNode(Collection<Task> tasks, Instant now) {
         return tasks.stream()
                 .filter(StallReport::waits)
                 .min(Comparator.comparing(task -> task.status().at()))
-                .filter(task -> task.status().at().plus(MIN_SLOW_START).isBefore(now))
+                .filter(task ->
+                        task.status().at().plus(MIN_SLOW_START).isBefore(now)
+                                || !obstacles(List.of(task)).isEmpty())
                 .map(task ->
                         "; a task is "
                                 + Words.lower(task.state())
