@@ -38,6 +38,8 @@ class GlobalOptionsTest {
                     "machine version node1",
                     "compose build",
                     "compose build -f built/compose.yaml",
+                    "compose exec web sh",
+                    "compose exec -p shop web sh",
                     "compose run web sh",
                     "compose run -f shop.yaml api sh",
                     "support bundle --nodes node1 trouble.zip",
