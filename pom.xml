@@ -44,7 +44,10 @@
     <module>templates</module>
     <module>provision</module>
     <module>playbooks</module>
-    <module>operations</module>
+    <module>operations/access</module>
+    <module>operations/machines</module>
+    <module>operations/applications</module>
+    <module>operations/cluster</module>
     <module>cli</module>
     <module>dev/cluster-tests</module>
     <module>dev/simulator</module>
@@ -142,7 +145,12 @@
       <dependency><groupId>belt</groupId><artifactId>belt-provider-digitalocean</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>belt</groupId><artifactId>belt-provider-hetzner</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>belt</groupId><artifactId>belt-templates</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>belt</groupId><artifactId>belt-operations</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>belt</groupId><artifactId>belt-operations-access</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>belt</groupId><artifactId>belt-operations-access</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
+      <dependency><groupId>belt</groupId><artifactId>belt-operations-machines</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>belt</groupId><artifactId>belt-operations-machines</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
+      <dependency><groupId>belt</groupId><artifactId>belt-operations-applications</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>belt</groupId><artifactId>belt-operations-cluster</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>belt</groupId><artifactId>belt-provision</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>belt</groupId><artifactId>belt-provision</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>belt</groupId><artifactId>belt-playbooks</artifactId><version>${project.version}</version></dependency>

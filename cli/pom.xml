@@ -19,7 +19,7 @@
   <dependencies>
     <dependency><groupId>belt</groupId><artifactId>belt-client</artifactId></dependency>
     <dependency><groupId>belt</groupId><artifactId>belt-gateway</artifactId></dependency>
-    <dependency><groupId>belt</groupId><artifactId>belt-operations</artifactId></dependency>
+    <dependency><groupId>belt</groupId><artifactId>belt-operations-cluster</artifactId></dependency>
     <dependency><groupId>belt</groupId><artifactId>belt-provision</artifactId></dependency>
     <dependency><groupId>belt</groupId><artifactId>belt-playbooks</artifactId></dependency>
     <dependency><groupId>belt</groupId><artifactId>belt-templates</artifactId></dependency>

@@ -44,7 +44,8 @@ final class PlanWorld implements AutoCloseable {
             """;
 
     private static final Path BACKUP =
-            Path.of("../operations/src/test/resources/belt/operations/data/backup/format-1.backup");
+            Path.of(
+                    "../operations/applications/src/test/resources/belt/operations/data/backup/format-1.backup");
 
     private final Path folder;
     private final Path kept;

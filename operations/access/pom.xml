@@ -1,0 +1,39 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>belt</groupId>
+    <artifactId>belt-parent</artifactId>
+    <version>0.4.0</version>
+    <relativePath>../../pom.xml</relativePath>
+  </parent>
+  <artifactId>belt-operations-access</artifactId>
+  <name>belt-operations-access</name>
+  <description>the operator's directory, and the ways to reach a cluster</description>
+
+  <dependencies>
+    <dependency><groupId>belt</groupId><artifactId>belt-client</artifactId></dependency>
+    <dependency><groupId>belt</groupId><artifactId>belt-net</artifactId></dependency>
+    <dependency><groupId>belt</groupId><artifactId>belt-pki</artifactId></dependency>
+    <dependency><groupId>belt</groupId><artifactId>belt-provision</artifactId></dependency>
+    <dependency><groupId>belt</groupId><artifactId>belt-provider-spi</artifactId></dependency>
+    <dependency><groupId>belt</groupId><artifactId>belt-core</artifactId><type>test-jar</type><scope>test</scope></dependency>
+    <dependency><groupId>belt</groupId><artifactId>belt-provision</artifactId><type>test-jar</type><scope>test</scope></dependency>
+    <dependency><groupId>belt</groupId><artifactId>belt-provider-spi</artifactId><type>test-jar</type><scope>test</scope></dependency>
+  </dependencies>
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-jar-plugin</artifactId>
+        <executions>
+          <!-- SilentEnvironment and Summaries, for the tests of the other operations -->
+          <execution>
+            <goals><goal>test-jar</goal></goals>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-failsafe-plugin</artifactId></plugin>
+    </plugins>
+  </build>
+</project>

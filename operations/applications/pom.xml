@@ -1,0 +1,31 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>belt</groupId>
+    <artifactId>belt-parent</artifactId>
+    <version>0.4.0</version>
+    <relativePath>../../pom.xml</relativePath>
+  </parent>
+  <artifactId>belt-operations-applications</artifactId>
+  <name>belt-operations-applications</name>
+  <description>what runs on a cluster, and its data</description>
+
+  <dependencies>
+    <dependency><groupId>belt</groupId><artifactId>belt-operations-machines</artifactId></dependency>
+    <dependency><groupId>belt</groupId><artifactId>belt-operations-access</artifactId><type>test-jar</type><scope>test</scope></dependency>
+    <dependency><groupId>belt</groupId><artifactId>belt-operations-machines</artifactId><type>test-jar</type><scope>test</scope></dependency>
+    <dependency><groupId>belt</groupId><artifactId>belt-core</artifactId><type>test-jar</type><scope>test</scope></dependency>
+    <dependency><groupId>belt</groupId><artifactId>belt-provision</artifactId><type>test-jar</type><scope>test</scope></dependency>
+    <dependency><groupId>belt</groupId><artifactId>belt-provider-spi</artifactId><type>test-jar</type><scope>test</scope></dependency>
+    <dependency><groupId>belt</groupId><artifactId>belt-provider-aws</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>belt</groupId><artifactId>belt-provider-aws</artifactId><type>test-jar</type><scope>test</scope></dependency>
+    <dependency><groupId>belt</groupId><artifactId>belt-provider-digitalocean</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>belt</groupId><artifactId>belt-provider-digitalocean</artifactId><type>test-jar</type><scope>test</scope></dependency>
+  </dependencies>
+  <build>
+    <plugins>
+      <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-failsafe-plugin</artifactId></plugin>
+    </plugins>
+  </build>
+</project>
