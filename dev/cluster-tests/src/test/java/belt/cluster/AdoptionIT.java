@@ -183,6 +183,7 @@ class AdoptionIT {
         killDuringAdoption("15s");
         assertThat(sh.run("server 'docker start shop-db'").code()).isNotZero();
         sh.ok("lab stop -y server; lab start server");
+        sh.await("shop node ls >&2 && echo answers", "answers");
         assertThat(sh.run("shop op attach deployment/shop 2>&1").out())
                 .containsAnyOf("done", "are restored");
         hasAllData();

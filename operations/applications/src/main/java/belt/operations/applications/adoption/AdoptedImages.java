@@ -46,6 +46,8 @@ public record AdoptedImages(Map<String, BuiltImages.Built> byService) {
                             ImageDelivery.nameFor(written).repository(),
                             AdoptedTag.of(digest, pulled),
                             digest);
+            // Without a task that uses it, a worker removes the image as soon as a manager has it.
+            manager.images().lend(source.id(), digest);
             try {
                 manager.images().tag(image, _ -> {});
             } catch (BeltException.OperationFailed e) {
