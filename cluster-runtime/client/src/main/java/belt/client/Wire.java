@@ -391,6 +391,7 @@ final class Wire implements AutoCloseable {
                 lines.accept(line);
             }
             reusable = empty && answer.reusable();
+            noteResponse();
         } catch (IOException e) {
             throw lost(e);
         } finally {

@@ -1,6 +1,7 @@
 package belt.operations.applications.image;
 
 import belt.core.BeltException;
+import belt.core.Deadline;
 import belt.core.Secret;
 import belt.core.StopRequest;
 import belt.model.image.BuildOptions;
@@ -9,6 +10,7 @@ import belt.model.image.ImageName;
 import belt.operations.access.api.Apis;
 import belt.operations.applications.image.BuiltImages.Built;
 import belt.operations.workspace.invocation.Reporter;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -17,11 +19,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /// Checks and runs the builds of one deployment. Equal builds run once. Not thread-safe.
 public final class ImageBuilds {
     /// The tag says what an image was built from.
     private record Key(String tag, String architecture) {}
+
+    /// The cluster's images and builders. It is reused for a moment, because reading it takes three round trips.
+    private record Survey(BuiltImages images, BuilderChoice choice, Deadline stale) {}
+
+    private static final Duration SURVEY_LIFETIME = Duration.ofSeconds(5);
 
     private final Apis apis;
     private final ImageDelivery delivery;
@@ -34,6 +42,8 @@ public final class ImageBuilds {
 
     /// The tags that are built even if the cluster has them, with the changes to their options.
     private final Map<String, UnaryOperator<BuildOptions>> forced = new HashMap<>();
+
+    private @Nullable Survey survey;
 
     /// @param logins registry credentials, by image
     public ImageBuilds(
@@ -54,9 +64,21 @@ public final class ImageBuilds {
     /// @throws BeltException with all reasons if they need BuildKit and no node has it
     public void check(List<ServiceBuild> builds) throws InterruptedException {
         if (!builds.isEmpty()) {
-            var images = new BuiltImages(apis.recentManager());
-            check(builds, images, new BuilderChoice(apis, images.builders()));
+            Survey now = survey();
+            check(builds, now.images(), now.choice());
         }
+    }
+
+    private Survey survey() throws InterruptedException {
+        if (survey == null || survey.stale().passed()) {
+            var images = new BuiltImages(apis.recentManager());
+            survey =
+                    new Survey(
+                            images,
+                            new BuilderChoice(apis, images.builders()),
+                            Deadline.in(SURVEY_LIFETIME));
+        }
+        return survey;
     }
 
     private void check(List<ServiceBuild> builds, BuiltImages images, BuilderChoice choice) {
@@ -129,12 +151,13 @@ public final class ImageBuilds {
 
     /// Builds an image and those that it is based on, unless the cluster has them.
     public Built build(ServiceBuild build) throws InterruptedException {
-        var images = new BuiltImages(apis.recentManager());
+        Survey now = survey();
+        BuiltImages images = now.images();
         Optional<Built> existing = images.find(build);
         if (existing.isPresent() && !forced.containsKey(build.source().image().tag())) {
             return existing.get();
         }
-        var choice = new BuilderChoice(apis, images.builders());
+        BuilderChoice choice = now.choice();
         check(List.of(build), images, choice);
         String architecture = images.architectures(build).getFirst();
         for (BuildSource source : pending(build.source(), architecture, images)) {
