@@ -18,7 +18,7 @@ for place in $(ls /run/netns | grep -xE 'belt-((task-)?[a-z0-9]{25}|tunnel|probe
 done
 for v in 4 6; do
     ip -$v rule show | sed -E 's/ \[(detached|unresolved)\]//g; s/ proto [a-z]+//' |
-        grep -E 'fwmark 0x1000/0x1000 (lookup 7710|iif belt0 |nop)|^7700:.* lookup 7701' |
+        grep -E 'fwmark 0x1000/0x1000 (lookup 7710|iif belt0 |nop)|^7700:.* lookup 770[12]' |
         while read -r priority rule; do ip -$v rule del pref "${priority%:}" $rule; done
     ip -$v route flush table 7710
     ip${v#4}tables -w -S FORWARD | grep -E -e '-[io] (belt0|bt\+) |--mark (0x2000/0x3000|0x62656c00/0xffffff00) ' |
