@@ -184,8 +184,8 @@ class AdoptionIT {
         assertThat(sh.run("server 'docker start shop-db'").code()).isNotZero();
         sh.ok("lab stop -y server; lab start server");
         sh.await("shop node ls >&2 && echo answers", "answers");
-        assertThat(sh.run("shop op attach deployment/shop 2>&1").out())
-                .containsAnyOf("done", "are restored");
+        assertThat(sh.ok("shop op attach deployment/shop 2>&1 && echo adopted || true"))
+                .containsAnyOf("adopted", "are restored");
         hasAllData();
         assertThat(sh.ok("server 'docker ps -q -f volume=shop_data'").lines()).hasSize(1);
     }
