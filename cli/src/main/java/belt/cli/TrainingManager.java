@@ -1,5 +1,6 @@
 package belt.cli;
 
+import belt.model.preview.ConfirmedDeployment;
 import belt.core.codec.RecordCodec;
 import belt.model.ContainerFeatures;
 import belt.model.deploy.Report;
@@ -187,7 +188,7 @@ final class TrainingManager implements AutoCloseable {
     /// Keeps the new services, so that the next deployment is an unchanged one.
     private void deploy(byte[] request) {
         for (DeploymentStep step :
-                RecordCodec.of(DeploymentRequest.class).decode(request).steps()) {
+                RecordCodec.of(ConfirmedDeployment.class).decode(request).request().steps()) {
             if (step instanceof DeploymentStep.CreateService(var spec)) {
                 created.add(
                         ",{\"ID\":\"c"

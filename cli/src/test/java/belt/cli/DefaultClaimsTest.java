@@ -279,7 +279,7 @@ class DefaultClaimsTest {
 
         belt(0, "compose stop");
         for (ClaimSummary claim : nodes.api().volumes().claims()) {
-            nodes.api().volumes().putClaim(claim, nodes.api().nodes().require(other), false);
+            nodes.api().volumes().putClaims(List.of(new ClaimChange(claim.volume(), claim.version(), new NodeId(nodes.api().nodes().require(other).id()), null, false)));
         }
         belt(0, "compose start");
         assertThat(nodeOf("shop_db")).isEqualTo(other);
@@ -348,7 +348,7 @@ class DefaultClaimsTest {
                 .putClaims(
                         List.of(
                                 new ClaimChange(
-                                        "data", 0, new NodeId(lost.id()), false, claimed, false)));
+                                        "data", 0, new NodeId(lost.id()), claimed, false)));
         belt(
                 0,
                 "service create -d --name db --label belt.claims=data --label belt.claims.default=data --mount source=data,target=/data db");
@@ -440,7 +440,6 @@ class DefaultClaimsTest {
                                         "data",
                                         0,
                                         new NodeId(nodes.leader().id()),
-                                        false,
                                         null,
                                         true)));
         belt(0, "volume ls");
@@ -472,7 +471,7 @@ class DefaultClaimsTest {
                 .putClaims(
                         List.of(
                                 new ClaimChange(
-                                        "claimed", 0, new NodeId(holder.id()), false, null, true)));
+                                        "claimed", 0, new NodeId(holder.id()), null, true)));
 
         Relocation deletion = Forecast.of(nodes.api()).delete(List.of(holder)).result();
 
@@ -530,7 +529,7 @@ class DefaultClaimsTest {
         var node = new NodeId(nodes.api().nodes().require("newer").id());
         nodes.api()
                 .volumes()
-                .putClaims(List.of(new ClaimChange("shop_data", 0, node, false, claimed, false)));
+                .putClaims(List.of(new ClaimChange("shop_data", 0, node, claimed, false)));
         deploy(0, DB.formatted(""), "--detach");
         String explanation =
                 Await.until(

@@ -1,5 +1,11 @@
 package belt.cli;
 
+import org.junit.jupiter.api.Test;
+import java.util.stream.Collectors;
+import java.util.TreeSet;
+import java.util.Set;
+import belt.spec.json.SpecCodec;
+import belt.model.ServiceSpec;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import belt.client.ClusterClient;
@@ -128,6 +134,89 @@ class EntryPointsTest {
         }
     }
 
+    static IntStream seeds() {
+        return IntStream.rangeClosed(1, Integer.getInteger("belt.seeds", 1));
+    }
+
+    /// The same two versions of a service, reached by deploying, by editing, and by going back.
+    @ParameterizedTest(name = "seed {0}")
+    @MethodSource("seeds")
+    void aChangeHasTheSameRisksThroughEveryCommand(int seed) throws IOException {
+        var random = new SplittableRandom(seed);
+        int chosen = seed == 1 ? 3 : random.nextInt(4);
+        boolean data = (chosen & 1) != 0;
+        boolean opens = (chosen & 2) != 0;
+        String name = "risks" + seed;
+        String project = """
+                name: %s
+                services:
+                  web:
+                    image: belt.internal/app:1
+                    environment: {VERSION: %d}
+                    volumes: ['/srv/%s:/data']
+                    deploy: {replicas: 0}
+                    x-belt: {routes: [{host: shop.test, port: 80, https: false%s}]}
+                """;
+        String safe = project.formatted(name, 1, "old", ", allow: [192.0.2.0/24]");
+        String risky = project.formatted(name, 2, data ? "new" : "old", opens ? "" : ", allow: [192.0.2.0/24]");
+        String service = name + "_web";
+        try {
+            write("compose.yaml", risky);
+            cluster.belt("compose up -d");
+            ServiceSpec wanted = cluster.api().services().require(service).spec();
+            write("objects.json", "{\"services\": {\"%s\": %s}}".formatted(service, SpecCodec.SERVICE.toJson(wanted)));
+            write("compose.yaml", safe);
+            cluster.belt("compose up -d --accept-risk data-loss");
+            write("compose.yaml", risky);
+            List<Object> before = state();
+            var expected = new TreeSet<String>();
+            if (data) {
+                expected.add("data-loss: " + service + " will no longer see its data in /data: it gets the node's /srv/new instead of the node's /srv/old, which is kept");
+            }
+            if (opens) {
+                expected.add("expose: more clients access to shop.test/");
+            }
+            for (String command : List.of(
+                    "up", "compose up -d", "put -d objects.json",
+                    "service update -d --env-add VERSION=2 " + (data ? "--mount-add type=bind,source=/srv/new,target=/data " : "") + (opens ? "--label-rm belt.route.1.allow " : "") + service,
+                    "compose rollback -d", "stack rollback -d " + name, "service rollback -d " + service, "undo -d")) {
+                assertThat(risks(command)).as(command).isEqualTo(expected);
+                if (!expected.isEmpty()) {
+                    assertThat(run(new Entry(command, "project: ."), " -y").exit()).as(command).isEqualTo(10);
+                }
+            }
+            assertThat(state()).isEqualTo(before);
+        } finally {
+            cluster.operator().run("stack", "rm", name);
+        }
+    }
+
+    /// Without the words that tell a rollback from a change.
+    private static Set<String> risks(String command) throws IOException {
+        writeClusterFile("project: .");
+        return cluster.belt(command + " --plan").err.lines()
+                .filter(line -> line.contains("accepting the risk "))
+                .map(line -> line.replaceAll(".*accepting the risk |this gives |the rollback can give ", ""))
+                .collect(Collectors.toSet());
+    }
+
+    @Test
+    void aFilterOfTheLeaderAloneChangesThePlan() throws IOException {
+        write("compose.yaml", "name: filtered\nservices: {web: {image: 'belt.internal/app:1', deploy: {replicas: 2}}}\n");
+        writeClusterFile("project: .");
+        TestNode leader = cluster.hosts().nodes().node("node1");
+        for (String command : List.of("up", "compose up -d", "stack deploy filtered", "service create --name filtered_web --replicas 2 belt.internal/app:1")) {
+            String plan = command.replaceFirst("( --name|$)", " --plan$1");
+            assertThat(cluster.belt(plan).err).as(plan).doesNotContain("pending");
+            leader.filterNodes(_ -> false);
+            try {
+                assertThat(cluster.belt(plan).err).as(plan).contains("2 tasks of service filtered_web would stay pending: no suitable node");
+            } finally {
+                leader.filterNodes(_ -> true);
+            }
+        }
+    }
+
     private static void awaitExit(String name) {
         ServiceSummary once = cluster.api().services().require(name + "_once");
         cluster.await(
@@ -211,10 +300,7 @@ class EntryPointsTest {
 
     /// The planned changes or the error, without the padding and the directory that only `belt up` adds.
     private static Outcome run(Entry entry, String options) throws IOException {
-        write(
-                "belt.yaml",
-                "cluster: demo\nprovider: hosted\nmachines: [{name: node1, role: manager, size: 512mb}]\n"
-                        + entry.key());
+        writeClusterFile(entry.key());
         BeltRun run = cluster.operator();
         int exit = run.run(HostedCluster.words(entry.command() + options));
         return new Outcome(
@@ -228,6 +314,10 @@ class EntryPointsTest {
                                 run.err.lines().dropWhile(line -> !line.startsWith("belt: ")))
                         .map(line -> line.replace(cluster.folder() + "/", "").replaceAll(" +", " "))
                         .toList());
+    }
+
+    private static void writeClusterFile(String key) throws IOException {
+        write("belt.yaml", "cluster: demo\nprovider: hosted\nmachines: [{name: node1, role: manager, size: 512mb}]\n" + key);
     }
 
     private static void write(String name, String text) throws IOException {

@@ -140,7 +140,7 @@ class OperatorCommandsTest {
 
         ci.belt(4, "compose", "up", "-d", "-p", "home", "-f", file.toString());
 
-        assertThat(ci.err).contains("needs the role admin", "have host access: home_vpn");
+        assertThat(ci.err).contains("needs the role admin", "service home_vpn has host access");
         assertThat(served.nodes().api().services().list()).isEmpty();
     }
 

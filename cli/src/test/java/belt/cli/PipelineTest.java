@@ -110,7 +110,7 @@ class PipelineTest {
 
             ci.belt(4, words(UP));
 
-            assertThat(ci.err).contains("have host access: shop_vpn");
+            assertThat(ci.err).contains("service shop_vpn has host access");
             assertThat(world.served().nodes().api().services().require("shop_app").previousSpec())
                     .isEmpty();
         }

@@ -56,7 +56,7 @@ class VolumeHandoverTest {
             aMoveCanBeCanceled(cluster, second, first);
             theLeaderNeedsNoCommandToFinish(cluster, first);
             aRequestWithoutAResponseIsRepeated(cluster, second);
-            anOlderBeltCannotHoldAClaim(cluster, second);
+            
 
             cluster.api().services().remove("db");
             cluster.await("the end of db", () -> cluster.api().services().find("db").isEmpty());
@@ -118,14 +118,6 @@ class VolumeHandoverTest {
         cluster.belt(MOVE + "data " + to);
         assertThat(lost).isTrue();
         assertOn(cluster, to);
-    }
-
-    private static void anOlderBeltCannotHoldAClaim(HostedCluster cluster, String node) {
-        VolumeClient volumes = cluster.api().volumes();
-        assertThatThrownBy(() ->
-                        volumes.putClaim(volumes.claims().getFirst(), cluster.node(node), true))
-                .isInstanceOf(BeltException.InvalidInput.class);
-        assertOn(cluster, node);
     }
 
     /// The move waits for a final copy that nobody makes.

@@ -54,7 +54,6 @@ class VolumeSizesTest {
                                                     "on-" + node.name(),
                                                     0,
                                                     new NodeId(node.id()),
-                                                    false,
                                                     null,
                                                     false))
                                     .toList());

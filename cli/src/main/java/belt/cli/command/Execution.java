@@ -1,5 +1,6 @@
 package belt.cli.command;
 
+import belt.operations.applications.deploy.Deployment;
 import belt.core.Deadline;
 import belt.operations.access.AccessWiring;
 import belt.operations.workspace.cluster.ClusterContext;
@@ -101,6 +102,17 @@ public final class Execution {
     public Execution guarded(RelocationGuard guard, Consumer<RelocationGuard> confirmation) {
         consequences.addAll(guard.relocation().planned());
         return guarded(() -> confirmation.accept(guard));
+    }
+
+    /// Adds the questions of a deployment: its images are inspected, and then its risks and its effect on data are confirmed.
+    ///
+    /// @param confirmation as in {@link #guarded(RelocationGuard, Consumer)}
+    public Execution deploying(Deployment deployment, Consumer<RelocationGuard> confirmation) {
+        return preparing(deployment::prepare).guarded(deployment::confirmRisks).guarded(new RelocationGuard(call, deployment.relocation()), confirmation);
+    }
+
+    public Execution deploying(Deployment deployment) {
+        return deploying(deployment, RelocationGuard::confirmUpdate);
     }
 
     public boolean changes() throws InterruptedException {

@@ -1,17 +1,16 @@
 package belt.cli.command;
 
+import belt.model.route.Route;
+import belt.model.preview.Background;
+import belt.operations.applications.deploy.Consent;
 import belt.client.ClusterClient;
 import belt.model.ServiceSpec;
 import belt.model.preview.Finding;
 import belt.model.preview.Proposal;
 import belt.operations.applications.ApplicationsWiring;
-import belt.operations.applications.deploy.PortsInUse;
 import belt.operations.applications.relocation.Forecast;
 import belt.operations.applications.relocation.Relocation;
-import belt.operations.applications.service.ForeignWriters;
-import belt.operations.applications.stack.MetadataAccess;
 import belt.operations.applications.stack.RollbackChecks;
-import belt.operations.applications.stack.RouteExposure;
 import belt.operations.workspace.invocation.Risk;
 import java.util.List;
 import java.util.Objects;
@@ -20,8 +19,8 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// The refusals and risks of every command that changes single services. The leader judges the change. What needs the provider, or an
-/// answer from the nodes, is checked here. Used once, by one thread.
+/// The refusals and risks of every command that changes single services. The leader judges the change. What needs the provider, or the
+/// content of images, is checked here. Used once, by one thread.
 public final class ServiceGuard {
     /// @param current null if the service is created
     /// @param wanted null if it is removed
@@ -38,13 +37,15 @@ public final class ServiceGuard {
     private final Call call;
     private final Proposal.Intent intent;
     private final boolean rollsBack;
-    private final Set<String> accepted = new TreeSet<>();
+    private final Consent consent;
+ private Background background = Background.NONE;
     private Relocation relocation = Relocation.NONE;
 
     private ServiceGuard(Call call, Proposal.Intent intent, boolean rollsBack) {
         this.call = call;
         this.rollsBack = rollsBack;
         this.intent = intent;
+ this.consent = new ApplicationsWiring(call.invocation()).consent();
     }
 
     public static ServiceGuard forChange(Call call) {
@@ -61,8 +62,13 @@ public final class ServiceGuard {
         return new ServiceGuard(call, Proposal.Intent.REVERT, false);
     }
 
-    public void confirm(
-            ClusterClient manager, @Nullable ServiceSpec current, @Nullable ServiceSpec wanted)
+    /// @param routes protected routes that the cluster no longer has, and whose requests a restored route must not receive
+    public ServiceGuard expecting(List<Route> routes) {
+        background = Background.expecting(routes);
+        return this;
+    }
+
+    public void confirm( ClusterClient manager, @Nullable ServiceSpec current, @Nullable ServiceSpec wanted)
             throws InterruptedException {
         confirm(manager, List.of(new Change(current, wanted)));
     }
@@ -74,8 +80,7 @@ public final class ServiceGuard {
         boolean reverts = intent == Proposal.Intent.REVERT;
         List<ServiceSpec> wanted =
                 changes.stream().flatMap(each -> Stream.ofNullable(each.wanted())).toList();
-        new ForeignWriters(manager, call.out()).check(wanted);
-        Forecast forecast = Forecast.of(manager).judging(intent);
+        Forecast forecast = Forecast.of(manager).judging(intent, background).asDryRun(call.planning());
         for (Change change : changes) {
             ServiceSpec next = change.wanted();
             if (next == null) {
@@ -97,11 +102,9 @@ public final class ServiceGuard {
         relocation = forecast.result();
         var guard = new RelocationGuard(call, relocation);
         relocation.requireNoConflict();
-        relocation.preview().findings().forEach(this::confirm);
-        RouteExposure.confirmEntrances(
-                MetadataAccess.opened(call.apis(), wanted, List.of()), call.risks());
+        consent.confirm(relocation.findings());
         if (changes.stream().anyMatch(Change::changesPorts)) {
-            PortsInUse.check(manager, wanted, List.of());
+            
             new ApplicationsWiring(call.invocation()).confirmInheritedPorts(wanted, call.risks());
         }
         if (reverts) {
@@ -111,19 +114,21 @@ public final class ServiceGuard {
         }
     }
 
-    private void confirm(Finding finding) {
-        if (finding.kind() == Finding.Kind.WARNING) {
-            call.out().warn(finding.text());
-        } else {
-            call.risks()
-                    .acceptByName(finding.text(), Risk.parseList(finding.kind().risk()).getFirst());
-            accepted.add(finding.kind().risk());
-        }
+    /// Judges a restart or start with the deployed specs, which has no risks.
+    ///
+    /// @param restarted the specs that it will store
+    public static RelocationGuard checkRestart(Call call, ClusterClient manager, List<ServiceSpec> restarted) {
+        Forecast forecast = Forecast.of(manager).judging(Proposal.Intent.CHANGE, Background.NONE).asDryRun(call.planning());
+        restarted.forEach(forecast::changeService);
+        Relocation relocation = forecast.result();
+        Consent.requireNoRefusal(relocation.findings(), call.out());
+        return new RelocationGuard(call, relocation);
     }
 
     /// The client for the writes. The leader judges them again, and refuses a risk that has arisen since.
     public ClusterClient accepting(ClusterClient manager) {
-        Stream.of(Risk.values())
+        var accepted = new TreeSet<>(consent.riskNames());
+ Stream.of(Risk.values())
                 .filter(call.prompt()::accepts)
                 .map(Risk::word)
                 .forEach(accepted::add);

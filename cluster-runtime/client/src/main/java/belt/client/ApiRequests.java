@@ -1,5 +1,8 @@
 package belt.client;
 
+import java.util.Base64;
+import belt.core.codec.MalformedException;
+import belt.core.codec.RecordCodec;
 import belt.client.link.Connection;
 import belt.client.link.Link;
 import belt.client.link.Patience;
@@ -187,8 +190,17 @@ final class ApiRequests {
     }
 
     /// For a request that changes nothing but needs a body, so a read-only client may send it.
-    JsonObject question(String path, JsonObject body) {
-        return object(wire.ask("POST", path, body.bytes()).body());
+    JsonObject question(String path, byte[] body) {
+        return object(wire.ask("POST", path, body).body());
+    }
+
+    /// The record in the member `Payload` of a response.
+    <T extends Record> T payload(Class<T> type, JsonObject response) {
+        try {
+            return RecordCodec.of(type).decode(Base64.getDecoder().decode(response.text("Payload")));
+        } catch (MalformedException | IllegalArgumentException e) {
+            throw notUnderstood(new IOException(e.getMessage(), e));
+        }
     }
 
     /// The leader relays only requests that change nothing, so a read-only client may send this.

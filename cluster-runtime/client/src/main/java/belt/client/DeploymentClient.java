@@ -1,5 +1,6 @@
 package belt.client;
 
+import belt.model.preview.ConfirmedDeployment;
 import belt.core.BeltException;
 import belt.core.ByteSize;
 import belt.core.codec.MalformedException;
@@ -42,8 +43,14 @@ public final class DeploymentClient {
     }
 
     /// Can be repeated.
-    public void submit(DeploymentRequest request) {
-        byte[] body = RecordCodec.of(DeploymentRequest.class).encode(request);
+    ///
+    /// @throws BeltException the refusal that a request for one of its steps would get
+    public ConfirmedDeployment.Receipt submit(ConfirmedDeployment deployment) {
+        byte[] body = withinLimit(RecordCodec.of(ConfirmedDeployment.class).encode(deployment));
+        return api.payload(ConfirmedDeployment.Receipt.class, api.object(api.send("POST", PATH, body).body()));
+    }
+
+    static byte[] withinLimit(byte[] body) {
         if (body.length > DeploymentRequest.MAX_BYTES) {
             throw new BeltException.InvalidInput(
                             ClientProblem.REFUSED,
@@ -54,8 +61,7 @@ public final class DeploymentClient {
                     .withDetail(
                             "create large secrets and configs separately, and declare them as external");
         }
-        api.send("POST", PATH, body);
-    }
+        return body; }
 
     /// @param untilApplied whether to stop when the deployment has made its changes
     public void follow(String id, boolean untilApplied, Consumer<Report> reports) {
@@ -76,15 +82,7 @@ public final class DeploymentClient {
     }
 
     private void read(String path, Consumer<Report> reports) {
-        api.forEach(path, each -> reports.accept(decode(each)));
+        api.forEach(path, each -> reports.accept(api.payload(Report.class, each)));
     }
 
-    private Report decode(JsonObject report) {
-        try {
-            return RecordCodec.of(Report.class)
-                    .decode(Base64.getDecoder().decode(report.text("Payload")));
-        } catch (MalformedException | IllegalArgumentException e) {
-            throw api.notUnderstood(new IOException(e.getMessage(), e));
-        }
-    }
 }

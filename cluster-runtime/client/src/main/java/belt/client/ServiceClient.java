@@ -92,22 +92,6 @@ public final class ServiceClient {
         return api.getObject(Read.RESERVED_PORTS.target()).texts("Ports");
     }
 
-    /// The task limit and its current use.
-    public TaskBudget taskBudget() {
-        JsonObject budget = api.getObject(Read.TASK_BUDGET.target());
-        var demands = new HashMap<String, TaskBudget.Demand>();
-        for (JsonObject each : budget.objects("Services")) {
-            boolean perNode = each.has("TasksPerNode");
-            demands.put(
-                    each.text("Name"),
-                    new TaskBudget.Demand(
-                            each.number(perNode ? "TasksPerNode" : "Tasks"),
-                            perNode,
-                            each.number("Weight")));
-        }
-        return new TaskBudget(budget.number("Limit"), budget.number("Nodes"), demands);
-    }
-
     /// A service's document with every default filled in.
     public JsonObject document(String name) {
         return api.getObject("/services/" + word(name) + "?insertDefaults=true");
@@ -332,21 +316,14 @@ public final class ServiceClient {
     ///
     /// @throws BeltException the refusal that a request for one of its services would get
     public Optional<Preview> preview(Proposal proposal) {
-        String payload =
-                Base64.getEncoder().encodeToString(RecordCodec.of(Proposal.class).encode(proposal));
+        byte[] body = DeploymentClient.withinLimit(RecordCodec.of(Proposal.class).encode(proposal));
         try {
-            JsonObject reply =
-                    api.question("/belt/v1/preview", JsonObject.empty().put(payload, "Payload"));
-            return Optional.of(
-                    RecordCodec.of(Preview.class)
-                            .decode(Base64.getDecoder().decode(reply.text("Payload"))));
+            return Optional.of(api.payload(Preview.class, api.question("/belt/v1/preview", body)));
         } catch (BeltException.NotFound e) {
             if (e.code() != ClientProblem.NOT_UNDERSTOOD) {
                 throw e;
             }
             return Optional.empty();
-        } catch (MalformedException | IllegalArgumentException e) {
-            throw api.notUnderstood(new IOException(e.getMessage(), e));
         }
     }
 }

@@ -29,21 +29,6 @@ public final class VolumeClient {
         return api.getList(Read.CLAIMS.target()).stream().map(ClaimSummary::of).toList();
     }
 
-    /// @return the claim as it is now
-    /// @throws BeltException.Conflict if it was changed since it was read
-    public ClaimSummary putClaim(ClaimSummary seen, NodeSummary node, boolean moving) {
-        JsonObject body = JsonObject.empty().put(node.id(), "NodeID").put(moving, "Moving");
-        long version = api.object(api.put(claimPath(seen), body)).number("Version");
-        return new ClaimSummary(
-                seen.volume(),
-                version,
-                node.id(),
-                node.hostname(),
-                moving,
-                seen.identity(),
-                seen.adopting());
-    }
-
     /// Changes claims in one transaction.
     ///
     /// @return the new version of all of them

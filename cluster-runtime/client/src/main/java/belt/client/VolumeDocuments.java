@@ -83,7 +83,7 @@ final class VolumeDocuments {
                         .put(change.volume(), "Volume")
                         .put(change.version(), "Version")
                         .put(change.node().value(), "NodeID")
-                        .put(change.moving(), "Moving")
+                        
                         .put(change.adopt(), "Adopt"),
                 change.identity());
     }

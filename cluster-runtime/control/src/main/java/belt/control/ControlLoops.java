@@ -1,5 +1,7 @@
 package belt.control;
 
+import belt.model.Node;
+import belt.model.placement.Candidate;
 import belt.control.allocator.IngressNetwork;
 import belt.control.ca.RootRotationReconciler;
 import belt.control.constraint.ConstraintEnforcer;
@@ -44,14 +46,14 @@ public final class ControlLoops implements AutoCloseable {
     private final Map<ServiceId, String> scalingStates = new ConcurrentHashMap<>();
     private final UsageSurveys surveys;
     private final ImagePreparer images;
+ private final Function<Node, Candidate> candidates;
     private final List<LoopThread> threads = new ArrayList<>();
     private volatile List<Loop> progress = List.of();
 
     /// @param store the state
     /// @param proposer the log
     /// @param clock the leader's clock
-    public ControlLoops(Store store, Proposer proposer, InstantSource clock, ImagePreparer images) {
-        this.images = images;
+    public ControlLoops(Store store, Proposer proposer, InstantSource clock, ImagePreparer images, Function<Node, Candidate> candidates) { this.images = images; this.candidates = candidates;
         this.store = store;
         this.proposer = proposer;
         this.clock = clock;
@@ -65,7 +67,7 @@ public final class ControlLoops implements AutoCloseable {
             InstantSource clock,
             TaskMoves moves,
             ImagePreparer images) {
-        return drivers(store, proposer, clock, moves, images, new LongAdder());
+        return drivers(store, proposer, clock, moves, images, new LongAdder(), Candidate::of);
     }
 
     private static List<LoopDriver> drivers(
@@ -74,7 +76,7 @@ public final class ControlLoops implements AutoCloseable {
             InstantSource clock,
             TaskMoves moves,
             ImagePreparer images,
-            LongAdder placements) {
+            LongAdder placements, Function<Node, Candidate> candidates) {
         var replacements = new Replacements();
         return List.of(
                 driver(
@@ -86,7 +88,7 @@ public final class ControlLoops implements AutoCloseable {
                         store,
                         proposer,
                         clock,
-                        outbox -> new Scheduler(outbox, clock, moves, replacements, placements)),
+                        outbox -> new Scheduler(outbox, clock, moves, replacements, placements, candidates)),
                 driver(
                         store,
                         proposer,
@@ -118,7 +120,7 @@ public final class ControlLoops implements AutoCloseable {
     ///
     /// @param more loops that need the nodes' sessions
     public void start(LoopDriver... more) {
-        var drivers = new ArrayList<>(drivers(store, proposer, clock, moves, images, placements));
+        var drivers = new ArrayList<>(drivers(store, proposer, clock, moves, images, placements, candidates));
         drivers.add(
                 driver(
                         store,

@@ -1,5 +1,6 @@
 package belt.control;
 
+import belt.model.placement.Candidate;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import belt.control.slot.ImagePreparer;
@@ -14,7 +15,7 @@ import org.junit.jupiter.api.Test;
 class ControlLoopsTest {
     private final SteppedCluster cluster = new SteppedCluster();
     private final ControlLoops loops =
-            new ControlLoops(cluster.store, cluster.log, cluster.clock, ImagePreparer.NONE);
+            new ControlLoops(cluster.store, cluster.log, cluster.clock, ImagePreparer.NONE, Candidate::of);
     private final AtomicBoolean stop = new AtomicBoolean();
 
     private boolean await(Deadline deadline, Deadline.Condition condition)

@@ -5,7 +5,6 @@ import org.jspecify.annotations.Nullable;
 /// A request to create or change a claim.
 ///
 /// @param version the version of the claim that the caller has read; 0 creates it
-/// @param moving whether the volume's tasks are to stop and wait
 /// @param identity a complete copy that is staged on the node and becomes the volume; null for none
 /// @param adopt whether whatever the node has under the volume's name becomes the volume, as a new data set. A change of node without an
 ///     identity implies it
@@ -13,6 +12,6 @@ public record ClaimChange(
         String volume,
         long version,
         NodeId node,
-        boolean moving,
+        
         @Nullable VolumeIdentity identity,
         boolean adopt) {}

@@ -6,7 +6,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/// Tracks services against the cluster's task limit. The leader enforces the limit with it, and plans predict the result with it.
+/// Tracks services against the cluster's task limit. The leader enforces the limit with it, and so does the plan of a new cluster.
 /// Not thread-safe.
 public final class TaskBudget {
     /// A running task takes 0.7 kB of the leader's heap, and half as much again while its service is updated or removed.
@@ -52,13 +52,9 @@ public final class TaskBudget {
         return heapBytes / 4 * 3 / TASK_BYTES;
     }
 
-    public TaskBudget withAddedNodes(long added) {
-        return new TaskBudget(limit, nodes + added, services);
-    }
+    
 
-    public void remove(String service) {
-        services.remove(service);
-    }
+    
 
     /// Adds or replaces a service if it fits. A service that does not grow always fits.
     ///

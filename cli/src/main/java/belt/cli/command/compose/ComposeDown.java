@@ -1,10 +1,10 @@
 package belt.cli.command.compose;
 
+import belt.cli.command.stack.RemovalRun;
 import belt.cli.command.Call;
 import belt.cli.command.Command;
 import belt.cli.command.DeletedData;
 import belt.cli.command.Execution;
-import belt.cli.command.ExposureGuard;
 import belt.cli.command.Globals;
 import belt.cli.command.Opt;
 import belt.cli.command.Spec;
@@ -112,8 +112,8 @@ final class ComposeDown implements Command {
         List<VolumeDeletion.Target> targets =
                 call.has(volumes) ? findVolumes(call, deletion, scope, removal) : List.of();
         var changes = new ArrayList<>(removal.plan().planned());
-        DeploymentPorts ports = DeployRun.portsOfRemoval(call, List.of(removal.plan()));
-        changes.addAll(ports.plan());
+        RemovalRun run = RemovalRun.check(call, List.of(removal.plan()));
+        changes.addAll(run.ports().plan());
         images.keySet().forEach(image -> changes.add(PlannedChange.remove("image", image, "")));
         if (reset && releases.isPresent() && live.of(name).isEmpty()) {
             changes.add(PlannedChange.remove("releases", name, ""));
@@ -144,9 +144,7 @@ final class ComposeDown implements Command {
                 .namingCluster()
                 .unlessUnchanged(call.out()::nothingToDo)
                 .showing(call.out()::announce)
-                .guarded(() ->
-                        ExposureGuard.confirmRemoval(
-                                call, manager, List.of(removal.plan()), live.services()))
+                .deploying(run.deployment())
                 .guarded(() -> {
                     if (!targets.isEmpty()) {
                         new DeletedData(call)
@@ -167,7 +165,7 @@ final class ComposeDown implements Command {
                 })
                 .run(() -> {
                     stop(call, scope, removal);
-                    DeployRun.remove(call, removal.plan(), ports);
+                    run.execute(removal.plan());
                     removeImages(call, images);
                     for (VolumeDeletion.Target target : targets) {
                         deletion.delete(target);

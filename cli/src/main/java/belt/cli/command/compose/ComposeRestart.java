@@ -1,5 +1,6 @@
 package belt.cli.command.compose;
 
+import belt.cli.command.ServiceGuard;
 import belt.cli.command.Call;
 import belt.cli.command.Command;
 import belt.cli.command.Execution;
@@ -18,7 +19,6 @@ import belt.operations.applications.compose.ProjectFileSources;
 import belt.operations.applications.deploy.Application;
 import belt.operations.applications.project.DeployedProject;
 import belt.operations.applications.relocation.Forecast;
-import belt.operations.applications.service.ForeignWriters;
 import belt.operations.applications.stack.EditedFiles;
 import belt.operations.workspace.plan.Phrase;
 import belt.operations.workspace.plan.PlannedChange;
@@ -67,13 +67,7 @@ final class ComposeRestart implements Command {
                                         || call.arguments().contains(deployed.key(each)))
                         .toList();
         EditedFiles edits = findEdits(call, manager, services);
-        new ForeignWriters(manager, call.out())
-                .check(services.stream().map(each -> each.spec().restarted()).toList());
-        Forecast forecast = Forecast.of(manager);
-        services.stream()
-                .filter(each -> !ContainerReuse.appliesTo(each.spec()))
-                .filter(each -> new ServiceVolumes(each.spec()).keepsData())
-                .forEach(each -> forecast.changeService(each.spec().forceUpdated()));
+        RelocationGuard guard = ServiceGuard.checkRestart(call, manager, services.stream().map(each -> each.spec().restarted()).toList());
         return Execution.of(
                         call,
                         services,
@@ -89,7 +83,7 @@ final class ComposeRestart implements Command {
                 .unlessUnchanged(call.out()::nothingToDo)
                 .showing(call.out()::announce)
                 .guarded(
-                        new RelocationGuard(call, forecast.result()),
+                        guard,
                         RelocationGuard::confirmUpdate)
                 .run(() -> {
                     if (!edits.uploads().steps().isEmpty()) {

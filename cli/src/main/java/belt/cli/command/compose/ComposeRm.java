@@ -1,10 +1,10 @@
 package belt.cli.command.compose;
 
+import belt.cli.command.stack.RemovalRun;
 import belt.cli.command.Call;
 import belt.cli.command.Command;
 import belt.cli.command.DeletedData;
 import belt.cli.command.Execution;
-import belt.cli.command.ExposureGuard;
 import belt.cli.command.Opt;
 import belt.cli.command.Spec;
 import belt.cli.command.stack.DeployRun;
@@ -66,7 +66,7 @@ final class ComposeRm implements Command {
                         project.name(call),
                         new LiveStack(List.of(), List.of(), services),
                         List.of(new ReleaseStep.SaveRelease()));
-        DeploymentPorts ports = DeployRun.portsOfRemoval(call, List.of(plan));
+        RemovalRun run = RemovalRun.check(call, List.of(plan));
         VolumeDeletion deletion = new DataWiring(call.invocation()).volumeDeletion();
         List<VolumeDeletion.Target> targets =
                 call.has(volumes) && !services.isEmpty()
@@ -78,7 +78,7 @@ final class ComposeRm implements Command {
         List<String> deleted = targets.stream().map(VolumeDeletion.Target::volume).toList();
 
         var changes = new ArrayList<>(plan.planned());
-        changes.addAll(ports.plan());
+        changes.addAll(run.ports().plan());
         deleted.forEach(volume ->
                 changes.add(PlannedChange.remove("volume", volume, Phrase.note("with its data"))));
         Execution execution =
@@ -86,9 +86,7 @@ final class ComposeRm implements Command {
                         .namingCluster()
                         .unlessUnchanged(call.out()::nothingToDo)
                         .showing(call.out()::announce)
-                        .guarded(() ->
-                                ExposureGuard.confirmRemoval(
-                                        call, manager, List.of(plan), services))
+                        .deploying(run.deployment())
                         .guarded(() -> {
                             if (!deleted.isEmpty()) {
                                 new DeletedData(call).showVolumes(deleted);
@@ -111,7 +109,7 @@ final class ComposeRm implements Command {
                                         null,
                                         _ -> {});
                     }
-                    DeployRun.remove(call, plan, ports);
+                    run.execute(plan);
                     for (VolumeDeletion.Target target : targets) {
                         deletion.delete(target);
                     }

@@ -1,5 +1,6 @@
 package belt.cli.command.compose;
 
+import belt.cli.command.ServiceGuard;
 import belt.cli.command.Call;
 import belt.cli.command.Command;
 import belt.cli.command.Execution;
@@ -10,7 +11,6 @@ import belt.core.BeltException;
 import belt.operations.applications.project.DeployedProject;
 import belt.operations.applications.project.OneOff;
 import belt.operations.applications.project.ProjectLifecycle;
-import belt.operations.applications.service.ForeignWriters;
 import belt.operations.applications.service.ServiceProblem;
 import belt.operations.workspace.plan.Phrase;
 import belt.operations.workspace.plan.PlannedChange;
@@ -52,8 +52,7 @@ final class ComposeStart implements Command {
         }
         List<ServiceSummary> services =
                 ProjectLifecycle.startable(selected.manager(), selected.services());
-        new ForeignWriters(selected.manager(), call.out())
-                .check(services.stream().map(each -> each.spec().restarted()).toList());
+        var _ = ServiceGuard.checkRestart(call, selected.manager(), services.stream().map(each -> each.spec().restarted()).toList());
         return Execution.of(
                         call,
                         selected.services(),

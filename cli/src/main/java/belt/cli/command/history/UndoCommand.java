@@ -1,9 +1,10 @@
 package belt.cli.command.history;
 
+import java.util.stream.Stream;
+import belt.model.route.Route;
 import belt.cli.command.Call;
 import belt.cli.command.Command;
 import belt.cli.command.Execution;
-import belt.cli.command.ExposureGuard;
 import belt.cli.command.Opt;
 import belt.cli.command.RelocationGuard;
 import belt.cli.command.ServiceGuard;
@@ -72,7 +73,7 @@ final class UndoCommand implements Command {
                 .binding(undo.entry().number())
                 .showing(call.out()::applied)
                 .guarded(() -> confirmRisks(call, client, undo.entry()))
-                .guarded(() -> confirmRevert(call, client, guard, undo.entry(), history))
+                .guarded(() -> confirmRevert(client, guard, undo.entry(), history))
                 .asking(
                         "Undo change %d, '%s' by %s?"
                                 .formatted(
@@ -88,22 +89,20 @@ final class UndoCommand implements Command {
     }
 
     private static void confirmRevert(
-            Call call,
             ClusterClient client,
             ServiceGuard guard,
             HistoryEntry entry,
             List<HistoryEntry> history)
             throws InterruptedException {
         if (entry.edit() instanceof Edit.OfService edit) {
-            ServiceSpec before = edit.before();
-            guard.confirm(client, edit.after(), before);
-            if (before != null) {
-                ExposureGuard.confirmRestoredRoutes(
-                        call,
-                        client,
-                        before,
-                        history.stream().filter(each -> each.number() > entry.number()));
-            }
+            List<Route> removedSince = history.stream()
+                    .filter(each -> each.number() > entry.number())
+                    .flatMap(each -> each.edit() instanceof Edit.OfService later ? Stream.ofNullable(later.before()) : Stream.<ServiceSpec>empty())
+                    .filter(spec -> !spec.name().equals(entry.name()))
+                    .flatMap(spec -> spec.routes().stream())
+                    .filter(Route::isProtected)
+                    .toList();
+            guard.expecting(removedSince).confirm(client, edit.after(), edit.before());
         }
     }
 

@@ -1,5 +1,6 @@
 package belt.cli.command.object;
 
+import java.util.List;
 import belt.cli.command.Call;
 import belt.cli.command.Command;
 import belt.cli.command.Execution;
@@ -46,8 +47,7 @@ final class Put implements Command {
         Apis apis = call.apis();
         ObjectPlan plan = ObjectPlan.of(objects, apis.manager().client());
         Deployment deployment =
-                new ApplicationsWiring(call.invocation()).deployer().check(plan.stack());
-        var guard = new RelocationGuard(call, plan.relocation(apis.manager().client()));
+                new ApplicationsWiring(call.invocation()).deployer().check(List.of(plan.stack()), plan.forecast(apis.recentManager()));
         return Execution.of(call, plan.planned())
                 .unlessUnchanged(call.out()::nothingToDo)
                 .showing(call.out()::plan)
@@ -55,11 +55,10 @@ final class Put implements Command {
                         new ApplicationsWiring(call.invocation())
                                 .confirmInheritedPorts(
                                         plan.stack().services().toList(), call.risks()))
-                .guarded(() -> deployment.confirmRoutes(call.risks()))
-                .guarded(guard::confirm)
+                .deploying(deployment, RelocationGuard::confirm)
                 .run(() -> {
                     plan.run(deployment, apis);
-                    guard.reassignClaims();
+                    new RelocationGuard(call, deployment.relocation()).reassignClaims();
                     DeployRun.await(
                             call,
                             plan.stack(),

@@ -1,9 +1,9 @@
 package belt.cli.command.service;
 
+import belt.cli.command.ServiceGuard;
 import belt.cli.command.Call;
 import belt.cli.command.Command;
 import belt.cli.command.Execution;
-import belt.cli.command.ExposureGuard;
 import belt.cli.command.Spec;
 import belt.cli.output.Result;
 import belt.client.ClusterClient;
@@ -33,23 +33,18 @@ final class ServiceRm implements Command {
         for (String name : call.arguments()) {
             services.add(ServiceNames.require(client, name));
         }
-        var removal =
-                new StackPlan(
-                        "",
-                        services.stream()
-                                .<StackStep>map(each ->
-                                        new ServiceStep.RemoveService(each.id(), each.name()))
-                                .toList());
+        var guard = ServiceGuard.forChange(call);
+        List<ServiceGuard.Change> removals = services.stream().map(each -> new ServiceGuard.Change(each.spec(), null)).toList();
         return Execution.of(
                         call,
                         services,
                         service -> PlannedChange.remove("service", service.name(), ""))
                 .binding(services.stream().map(ServiceSummary::id).toList())
                 .guarded(() ->
-                        ExposureGuard.confirmRemoval(call, client, List.of(removal), services))
+                        guard.confirm(client, removals))
                 .run(() -> {
                     for (int i = 0; i < services.size(); i++) {
-                        client.services().remove(services.get(i).id());
+                        guard.accepting(client).services().remove(services.get(i).id());
                         call.out()
                                 .result(
                                         Result.of("service", services.get(i).name(), "removed")

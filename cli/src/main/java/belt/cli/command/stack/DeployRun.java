@@ -82,7 +82,7 @@ public final class DeployRun {
             throws InterruptedException {
         var applications = new ApplicationsWiring(call.invocation());
         Deployment deployment = applications.deployer(logins).check(plan, stack);
-        var guard = new RelocationGuard(call, plan.relocation(call.apis().recentManager()));
+        
 
         // Consent to an unprotected route must not open ports that were left closed.
         boolean accepted = call.prompt().accepts(Risk.EXPOSE) && !deployment.opensRoutes();
@@ -97,9 +97,7 @@ public final class DeployRun {
                         .namingCluster()
                         .binding(plan.inputs())
                         .summarizing()
-                        .preparing(deployment::prepare)
-                        .guarded(() -> deployment.confirmRisks(call.risks()))
-                        .guarded(guard, RelocationGuard::confirmUpdate)
+                        .deploying(deployment)
                         .guarded(() -> ports.confirm(call.risks(), this::askToOpen));
         Adoption.findIn(plan).ifPresent(each -> execution.asking(each.question()));
         return questions
@@ -108,7 +106,7 @@ public final class DeployRun {
                     ports.closeAbandoned(lock(call));
                     submission =
                             deployment
-                                    .submit(plan, guard.relocation().reassignments(), verification)
+                                    .submit(plan, deployment.relocation().reassignments(), verification)
                                     .orElse(null);
                     // Otherwise nothing happens before the wait, which saves a request.
                     if (submission != null
@@ -163,23 +161,9 @@ public final class DeployRun {
         return !call.planning() && !call.prompt().yes() && call.io().terminals().interactive();
     }
 
-    private static Exclusive lock(Call call) {
+    static Exclusive lock(Call call) {
         return LockedRun.toPlan(
                 call, ClusterContext.lazy(call.invocation(), call.cluster()), call.spec().name());
-    }
-
-    /// The firewall changes for these removals.
-    public static DeploymentPorts portsOfRemoval(Call call, List<StackPlan> plans)
-            throws InterruptedException {
-        return new ApplicationsWiring(call.invocation())
-                .deploymentPorts(DeploymentPorts.Request.removal(plans));
-    }
-
-    /// Executes a confirmed removal, and closes the ports that were opened for the stack.
-    public static void remove(Call call, StackPlan plan, DeploymentPorts ports)
-            throws InterruptedException {
-        new ApplicationsWiring(call.invocation()).deployer().deploy(plan);
-        ports.update(DeploymentPorts.Question.NONE, lock(call));
     }
 
     /// Shows the progress of these services. Ctrl-C ends the wait, and the cluster continues.

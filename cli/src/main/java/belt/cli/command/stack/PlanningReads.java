@@ -23,7 +23,7 @@ public final class PlanningReads {
                 Read.IMAGES,
                 Read.LEADER_FEATURES,
                 Read.RESERVED_PORTS,
-                Read.TASK_BUDGET,
+                
                 Read.resources(ImageTags.KIND, ImageTags.NAME),
                 Read.resources(OpenAdoption.KIND, stack),
                 Read.resources(StackReleases.KIND, stack));

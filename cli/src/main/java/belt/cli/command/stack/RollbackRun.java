@@ -58,12 +58,7 @@ public final class RollbackRun {
         return deployment.run(
                 execution ->
                         execution
-                                .guarded(() ->
-                                        RollbackChecks.checkPorts(
-                                                rollback.openedPorts(), call.risks()::accept))
-                                .guarded(() ->
-                                        RollbackChecks.checkRoutes(
-                                                rollback.openedRoutes(), call.risks()::accept))
+                                
                                 .guarded(() ->
                                         RollbackChecks.checkImages(
                                                 manager, plan, call.risks()::accept))

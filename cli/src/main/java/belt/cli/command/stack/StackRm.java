@@ -3,7 +3,6 @@ package belt.cli.command.stack;
 import belt.cli.command.Call;
 import belt.cli.command.Command;
 import belt.cli.command.Execution;
-import belt.cli.command.ExposureGuard;
 import belt.cli.command.Spec;
 import belt.cli.output.Result;
 import belt.client.ClusterClient;
@@ -42,17 +41,17 @@ final class StackRm implements Command {
             }
             plans.add(StackPlan.removal(name, own));
         }
-        DeploymentPorts ports = DeployRun.portsOfRemoval(call, plans);
+        RemovalRun run = RemovalRun.check(call, plans);
         var changes =
                 new ArrayList<>(plans.stream().flatMap(plan -> plan.planned().stream()).toList());
-        changes.addAll(ports.plan());
+        changes.addAll(run.ports().plan());
         return Execution.of(call, changes)
                 .namingCluster()
                 .showing(call.out()::announce)
-                .guarded(() -> ExposureGuard.confirmRemoval(call, client, plans, live.services()))
+                .deploying(run.deployment())
                 .run(() -> {
                     for (StackPlan plan : plans) {
-                        DeployRun.remove(call, plan, ports);
+                        run.execute(plan);
                         call.out()
                                 .result(Result.of("stack", plan.stack(), "removed"), plan.stack());
                     }

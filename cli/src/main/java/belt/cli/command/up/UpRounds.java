@@ -139,7 +139,7 @@ final class UpRounds {
         var recorder =
                 new MembershipWiring(context)
                         .operationRecorder(call.again(), call.interrupts()::cancelled);
-        var skipped = new SkippedWorkers(context.cluster(), file, plan);
+        var skipped = new SkippedWorkers(context.cluster(), file, plan, deployment.relocation());
         lastSkipped = skipped;
         try {
             executor.run(
@@ -244,13 +244,10 @@ final class UpRounds {
                         NodeBundles.requireAny(call.io().environment());
                     }
                 })
-                .checking(deployment::prepare)
-                .guarded(() -> deployment.confirmRisks(call.risks()))
+                
                 .guarded(() -> confirmAbandonedRecords(plan.steps()))
                 .guarded(() -> new DeletedData(call).showNamed(context, removed(plan.steps())))
-                .guarded(
-                        new RelocationGuard(call, plan.risks().relocation()),
-                        RelocationGuard::confirm)
+                .deploying(deployment, RelocationGuard::confirm).guarded(new RelocationGuard(call, plan.risks().unseen()), RelocationGuard::confirm)
                 .guarded(() ->
                         plan.risks()
                                 .quorumLoss()

@@ -184,9 +184,9 @@ public final class DeploymentOps {
         return CODEC.decode(bytes.toByteArray());
     }
 
-    /// Whether the stack has changed since the request was planned.
-    public boolean isOutdated(DeploymentRequest request) {
-        return store.read(view -> isOutdated(view, request));
+    /// Whether a stack has changed since a plan was made.
+    public boolean isOutdated(String stack, DeploymentRequest.Basis basis) {
+        return store.read(view -> !new Releases(view, stack).isAt(basis));
     }
 
     static boolean isOutdated(View view, DeploymentRequest request) {

@@ -1,5 +1,8 @@
 package belt.control.deploy;
 
+import belt.core.Words;
+import belt.model.PublishMode;
+import belt.model.PortConfig;
 import belt.control.allocator.IngressNetwork;
 import belt.control.image.ImagePlatforms;
 import belt.control.ops.ClaimOps;
@@ -27,12 +30,12 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /// The leader's operations as deployments use them. Each call is one transaction of the given proposer.
-record ObjectWrites(Store store, ServiceOps services, ImagePlatforms platforms) {
-    void create(Proposer log, ServiceSpec spec) {
+public record ObjectWrites(Store store, ServiceOps services, ImagePlatforms platforms) {
+    public void create(Proposer log, ServiceSpec spec) {
         services.through(log).create(platforms.forCreation(withFileIds(spec)));
     }
 
-    void update(Proposer log, ServiceId id, ServiceSpec spec) {
+    public void update(Proposer log, ServiceId id, ServiceSpec spec) {
         ServiceSpec complete = withFileIds(spec);
         change(
                 log,
@@ -46,7 +49,7 @@ record ObjectWrites(Store store, ServiceOps services, ImagePlatforms platforms) 
     }
 
     /// @throws StateWriter.Stale if the service has changed since it was read, so that the step is repeated
-    void change(Proposer log, Service seen, UnaryOperator<ServiceSpec> edit) {
+    public void change(Proposer log, Service seen, UnaryOperator<ServiceSpec> edit) {
         try {
             services.through(log)
                     .update(
@@ -56,6 +59,16 @@ record ObjectWrites(Store store, ServiceOps services, ImagePlatforms platforms) 
         } catch (BeltException.Conflict e) {
             throw e.code() == ControlProblem.OUT_OF_SEQUENCE ? new StateWriter.Stale() : e;
         }
+    }
+
+    /// @param ports of the routing mesh, such as `8080/tcp`
+    public void releasePorts(Proposer log, ServiceId id, List<String> ports) {
+        change(log, require(id), spec -> spec.withPorts(spec.ports().stream().filter(port -> stays(port, ports)).toList()));
+    }
+
+    private static boolean stays(PortConfig port, List<String> released) {
+        return port.mode() == PublishMode.HOST
+                || !released.contains(port.published() + "/" + Words.lower(port.protocol()));
     }
 
     Service require(ServiceId id) {
@@ -112,7 +125,7 @@ record ObjectWrites(Store store, ServiceOps services, ImagePlatforms platforms) 
         return true;
     }
 
-    FileOps files(Proposer log) {
+    public FileOps files(Proposer log) {
         return new FileOps(store, log);
     }
 

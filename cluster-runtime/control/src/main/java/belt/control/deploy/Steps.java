@@ -108,16 +108,8 @@ record Steps(
             }
             case RemoveService(var id) ->
                     ifPresent(read(view -> view.service(id)), _ -> objects.removeService(log, id));
-            case ReleasePorts(var id, var ports) ->
-                    objects.change(
-                            log,
-                            objects.require(id),
-                            spec ->
-                                    spec.withPorts(
-                                            spec.ports().stream()
-                                                    .filter(port -> stays(port, ports))
-                                                    .toList()));
-            case RestartService(var id) ->
+            case ReleasePorts(var id, var ports) -> objects.releasePorts(log, id, ports);
+case RestartService(var id) ->
                     objects.change(log, objects.require(id), ServiceSpec::restarted);
             case RerunJob(var id) ->
                     ifPresent(
@@ -133,7 +125,7 @@ record Steps(
                                                     + (before.stream().anyMatch(this::isReplaced)
                                                             ? 0
                                                             : skippable(steps))));
-            case KeepCreated _ -> writer.advance();
+            case KeepCreated _, DeploymentStep.PlaceClaim _ -> writer.advance();
             case Await _ -> throw new IllegalArgumentException("a wait changes no object");
             case CreateNetwork(var spec) -> {
                 return createNetwork(log, spec);
@@ -200,11 +192,6 @@ record Steps(
         object.ifPresentOrElse(change, writer::advance);
     }
 
-    private static boolean stays(PortConfig port, List<String> released) {
-        return port.mode() == PublishMode.HOST
-                || !released.contains(port.published() + "/" + Words.lower(port.protocol()));
-    }
-
     /// An undo relies on every step that creates an object having run.
     private int skippable(int steps) {
         return (int)
@@ -241,7 +228,7 @@ record Steps(
         }
         putClaims(
                 writer.state().advanced().withClaimed(step.volume()),
-                List.of(new ClaimChange(step.volume(), 0, step.node(), false, null, step.adopt())));
+                List.of(new ClaimChange(step.volume(), 0, step.node(), null, step.adopt())));
     }
 
     private void reassign(ReassignClaims step) {
@@ -278,7 +265,6 @@ record Steps(
                                         claim.volume(),
                                         claim.meta().version(),
                                         step.to(),
-                                        false,
                                         null,
                                         true))
                         .toList());

@@ -438,7 +438,6 @@ final class DrainStep {
                                 claim.volume(),
                                 claim.meta().version(),
                                 each.to(),
-                                false,
                                 null,
                                 true));
             }

@@ -79,13 +79,13 @@ public final class ClaimOps {
         Node node =
                 view.node(change.node())
                         .orElseThrow(() -> SwarmTexts.nodeNotFound(change.node().value()));
-        VolumeClaim fresh = VolumeClaim.of(change.volume(), node).withMoving(change.moving());
+        VolumeClaim fresh = VolumeClaim.of(change.volume(), node);
         if (change.identity() != null) {
             return fresh.withIdentity(change.identity());
         }
         VolumeClaim before = view.claim(change.volume()).orElse(null);
         if (before != null && !change.adopt() && before.node().equals(node.id())) {
-            return before.withMoving(change.moving());
+            return before.withMoving(false);
         }
         LocalVolume there = view.copies(change.volume()).get(node.id());
         if (before != null && there != null && continues(before, node, there)) {

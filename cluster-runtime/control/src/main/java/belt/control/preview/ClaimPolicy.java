@@ -201,10 +201,7 @@ final class ClaimPolicy {
     private void reassign(
             VolumeGroup group, List<Service> users, Node node, Node target, boolean evacuated) {
         for (String volume : group.volumes()) {
-            VolumeClaim claim =
-                    VolumeClaim.of(volume, target)
-                            .adoptingAs(VolumeLocations.newIdentity(view, volume));
-            copy.apply(new Action.PutClaim(claim, Action.ANY_VERSION));
+            copy.claim(volume, target.id());
             group.services().stream()
                     .filter(each -> each.uses(volume))
                     .forEach(each ->

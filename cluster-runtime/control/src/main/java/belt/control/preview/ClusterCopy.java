@@ -1,5 +1,11 @@
 package belt.control.preview;
 
+import java.util.function.Function;
+import belt.control.volume.VolumeLocations;
+import belt.control.ops.NetworkOps;
+import belt.control.deploy.ObjectWrites;
+import belt.store.Proposer;
+import belt.control.image.ImagePlatforms;
 import belt.control.allocator.PortAllocator;
 import belt.control.ops.ServiceOps;
 import belt.control.scheduler.TrialScheduler;
@@ -57,6 +63,8 @@ final class ClusterCopy implements AutoCloseable {
 
     private final Store store;
     private final Instant now;
+ private final ImagePlatforms platforms;
+ private final Function<Node, Candidate> candidates;
     private final Map<NodeId, HostFacts> joining = new HashMap<>();
     private final TrialScheduler scheduler;
     private final Set<TaskId> added = new HashSet<>();
@@ -64,7 +72,8 @@ final class ClusterCopy implements AutoCloseable {
     /// Nothing else reads or writes this store, so the view may be kept.
     private final View view;
 
-    ClusterCopy(Store original, Proposal proposal, Instant now) {
+    ClusterCopy(Store original, Proposal proposal, ImagePlatforms platforms, Function<Node, Candidate> candidates, Instant now) { this.candidates = candidates;
+ this.platforms = platforms;
         this.now = now;
         store = original.copy(live -> relevantTasks(live, proposal));
         view = store.read(tables -> tables);
@@ -79,7 +88,8 @@ final class ClusterCopy implements AutoCloseable {
     }
 
     private static Stream<Task> relevantTasks(View view, Proposal proposal) {
-        if (proposal.steps().stream().noneMatch(step -> mayMoveTasks(step, proposal))) {
+        if (!mayMoveTasks(proposal)
+   && proposal.specs().noneMatch(spec -> proposal.dryRun() ? !isPlain(spec) : HostGroups.appliesTo(spec))) {
             return Stream.empty();
         }
         var nodes = new HashSet<NodeId>();
@@ -88,18 +98,13 @@ final class ClusterCopy implements AutoCloseable {
             switch (step) {
                 case Step.SetNode(var id, _) -> nodes.add(id);
                 case Step.Evacuate(var id, _) -> nodes.add(id);
-                case Step.PutService(var spec, _) ->
-                        view.serviceByName(spec.name())
-                                .filter(each ->
-                                        !isPlain(spec)
-                                                || !each.spec()
-                                                        .task()
-                                                        .placement()
-                                                        .equals(spec.task().placement()))
-                                .ifPresent(each -> changed.add(each.id()));
-                default -> {}
+default -> {}
             }
         }
+        proposal.specs().forEach(spec ->
+                view.serviceByName(spec.name())
+                        .filter(each -> !isPlain(spec) || !each.spec().task().placement().equals(spec.task().placement()))
+                        .ifPresent(each -> changed.add(each.id())));
         Stream<Task> ofServices =
                 view.services().stream()
                         .filter(each -> changed.contains(each.id()) || !isPlain(each.spec()))
@@ -114,14 +119,15 @@ final class ClusterCopy implements AutoCloseable {
         return Stream.concat(ofServices, nodes.stream().flatMap(id -> view.tasksOn(id).stream()));
     }
 
-    static boolean mayMoveTasks(Step step, Proposal proposal) {
-        return switch (step) {
-            case Step.PutService(var spec, _) ->
-                    proposal.intent() == Proposal.Intent.PLACEMENT
-                            || new ServiceVolumes(spec).keepsData();
-            case Step.RemoveService _ -> false;
-            default -> true;
-        };
+    /// A change of services alone moves tasks only for their data.
+    static boolean mayMoveTasks(Proposal proposal) {
+        return proposal.intent() == Proposal.Intent.PLACEMENT
+                || proposal.reassignsClaims()
+                || proposal.specs().anyMatch(spec -> new ServiceVolumes(spec).keepsData())
+                || proposal.steps().stream().anyMatch(step -> switch (step) {
+                    case Step.PutService _, Step.RemoveService _, Step.Deploy _, Step.MoveVolume _ -> false;
+                    default -> true;
+                });
     }
 
     /// Whether the tasks of a service are in nobody's way and tied to nothing: where one fits, all do.
@@ -160,7 +166,7 @@ final class ClusterCopy implements AutoCloseable {
     Candidate candidate(Node node) {
         HostFacts host = joining.get(node.id());
         return host == null
-                ? Candidate.of(node)
+                ? candidates.apply(node)
                 : new Candidate(
                         "",
                         node.description().hostname(),
@@ -180,13 +186,26 @@ final class ClusterCopy implements AutoCloseable {
         return store.apply(new Entry(now, List.of(actions))).getFirst();
     }
 
+    Proposer log() {
+        return actions -> CompletableFuture.completedFuture(commit(actions));
+    }
+
     /// The leader's rules for requests, applied to the copy.
-    ServiceOps services() {
-        return new ServiceOps(
-                store,
-                actions -> CompletableFuture.completedFuture(commit(actions)),
-                PortAllocator::choose,
-                () -> now);
+    ObjectWrites objects() {
+        return new ObjectWrites(store, new ServiceOps(store, log(), PortAllocator::choose, () -> now), platforms);
+    }
+
+    NetworkOps networks() {
+        return new NetworkOps(store, log());
+    }
+
+    void claim(String volume, NodeId id) {
+        view.node(id).ifPresent(node -> apply(new Action.PutClaim(
+                VolumeClaim.of(volume, node).adoptingAs(VolumeLocations.newIdentity(view, volume)), Action.ANY_VERSION)));
+    }
+
+    List<Task> liveTasks(Service service) {
+        return view.tasksOf(service.id()).stream().filter(VolumeLocations::isLive).toList();
     }
 
     void put(Node node, NodeState state) {

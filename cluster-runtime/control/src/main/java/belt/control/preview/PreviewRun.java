@@ -1,7 +1,9 @@
 package belt.control.preview;
 
+import java.util.stream.Stream;
+import belt.model.deploy.request.DeploymentStep;
+import belt.model.preview.ServiceChanges;
 import belt.control.ops.ServiceClaims;
-import belt.control.ops.ServiceRisks;
 import belt.control.volume.BindVolumes;
 import belt.control.volume.VolumeLocations;
 import belt.model.Availability;
@@ -42,21 +44,25 @@ final class PreviewRun {
     private final LeftData data;
     private final ClaimPolicy claims;
     private final Evictions evictions;
-    private final List<Finding> findings = new ArrayList<>();
+    private final ServiceChanges changes;
+ private final TrialWrites writes;
+ private final FirstNodes firstNodes;
+ private final boolean movesTasks;
 
     // since the tasks last moved
     private final Set<NodeId> affected = new LinkedHashSet<>();
     private final Set<NodeId> opened = new LinkedHashSet<>();
     private final Map<NodeId, Fate> evacuated = new LinkedHashMap<>();
 
-    PreviewRun(ClusterCopy copy, Proposal proposal) {
+    PreviewRun(ClusterCopy copy, Proposal proposal, ServiceChanges changes, TrialWrites writes, FirstNodes firstNodes) {
         this.copy = copy;
         this.proposal = proposal;
+        this.changes = changes;
+        this.writes = writes;
+        this.firstNodes = firstNodes;
+        movesTasks = ClusterCopy.mayMoveTasks(proposal);
         view = copy.view();
-        Map<String, ServiceSpec> present =
-                view.services().stream()
-                        .map(Service::spec)
-                        .collect(Collectors.toMap(ServiceSpec::name, spec -> spec));
+        Map<String, ServiceSpec> present = changes.current();
         data = new LeftData(copy, present, proposal.movesVolumes());
         claims = new ClaimPolicy(copy, present, data, proposal.reassignsClaims());
         evictions = new Evictions(copy, data);
@@ -64,11 +70,17 @@ final class PreviewRun {
 
     void apply(Step step) {
         switch (step) {
-            case Step.PutService put -> putService(put);
+            case Step.PutService(var spec, var write) -> {
+                Service before = write == Proposal.Write.CREATE ? null : view.serviceByName(spec.name()).orElse(null);
+                writes.put(before, spec, write);
+                noteAffected(spec);
+            }
+            case Step.Deploy deploy -> deploy.steps().forEach(this::apply);
+            case Step.MoveVolume _ -> {}
             case Step.RemoveService(var name) ->
-                    view.serviceByName(name).ifPresent(this::removeService);
+                    view.serviceByName(name).ifPresent(writes::remove);
             case Step.ReleaseClaim(var volume) ->
-                    copy.apply(new Action.RemoveClaim(volume, Action.ANY_VERSION));
+                    writes.release(volume);
             case Step.RestoreVolume(var volume) -> {
                 data.recreate(volume);
                 view.claim(volume).ifPresent(copy::forget);
@@ -82,92 +94,55 @@ final class PreviewRun {
         }
     }
 
-    Preview finish() {
-        settle();
-        return new Preview(
-                data.left(),
-                evictions.stranded(),
-                claims.reassignments(),
-                claims.conflicts(),
-                data.disks(),
-                findings);
-    }
-
-    /// Networks that earlier steps of a deployment create are unknown here, and restrict nothing.
-    private ServiceSpec withNetworkIds(ServiceSpec spec) {
-        List<NetworkAttachmentConfig> known =
-                spec.task().networks().stream()
-                        .map(each ->
-                                view.networkByName(each.target())
-                                        .map(network ->
-                                                new NetworkAttachmentConfig(
-                                                        network.id(), List.of(), Map.of()))
-                                        .orElse(each))
-                        .toList();
-        return spec.changeTask(task -> task.withNetworks(known));
-    }
-
-    private void removeService(Service service) {
-        judge(service, null);
-        copy.delete(List.copyOf(view.tasksOf(service.id())));
-        copy.apply(new Action.RemoveService(service.id()));
-    }
-
-    private void judge(@Nullable Service current, @Nullable ServiceSpec wanted) {
-        if (proposal.intent() != Proposal.Intent.PLACEMENT) {
-            findings.addAll(
-                    ServiceRisks.of(
-                            view,
-                            current == null ? null : current.spec(),
-                            wanted,
-                            proposal.intent() == Proposal.Intent.REVERT));
+    private void apply(DeploymentStep step) {
+        writes.apply(step);
+        step.deployed().ifPresent(this::noteAffected);
+        if (step instanceof DeploymentStep.PlaceClaim(var volume)) {
+            firstNodes.request(volume);
         }
     }
 
-    private void storeUnchecked(@Nullable Service before, ServiceSpec spec) {
-        Service after =
-                before != null
-                        ? before.withSpec(spec)
-                        : new Service(
-                                new ServiceId("proposed " + spec.name()),
-                                Meta.NEW,
-                                spec,
-                                0,
-                                null,
-                                0,
-                                List.of(),
-                                null,
-                                0);
-        ServiceClaims.released(view, after).forEach(copy::apply);
-        copy.apply(new Action.PutService(after, Action.ANY_VERSION));
+    /// Lets the tasks move, and start if the proposal is for a dry run.
+    Preview forecast() {
+        if (movesTasks) {
+            settle();
+        }
+        var findings = new ArrayList<>(chooseNodes().findings());
+        if (proposal.dryRun() && !proposal.provisional()) {
+            Set<String> stranded = evictions.stranded().stream().map(Preview.Stranded::service).collect(Collectors.toSet());
+            findings.addAll(new NewTasks(copy, changes.current())
+                    .place(deployed().filter(each -> !stranded.contains(each.spec().name())).toList()));
+        }
+        return new Preview(data.left(), evictions.stranded(), claims.reassignments(), claims.conflicts(), data.disks(), findings);
     }
 
-    private void putService(Step.PutService step) {
-        ServiceSpec spec = step.spec();
-        Service before =
-                step.write() == Proposal.Write.CREATE
-                        ? null
-                        : view.serviceByName(spec.name()).orElse(null);
-        judge(before, spec);
-        if (proposal.intent() == Proposal.Intent.PLACEMENT) {
-            storeUnchecked(before, withNetworkIds(spec));
-        } else if (before == null) {
-            var _ = copy.services().create(spec);
-        } else if (step.write() == Proposal.Write.ROLLBACK) {
-            copy.services().rollback(before.id(), before.meta().version());
-        } else {
-            copy.services().update(before.id(), before.meta().version(), spec);
+    /// The part of {@link #forecast} that a confirmed deployment needs.
+    Preview chooseNodes() {
+        if (proposal.intent() == Proposal.Intent.PLACEMENT || proposal.provisional()) {
+            return Preview.NONE;
         }
-        if (!ClusterCopy.mayMoveTasks(step, proposal)) {
+        firstNodes.choose(deployed().toList());
+        return Preview.NONE.withFindings(changes.background().declared() ? firstNodes.warnings() : List.of());
+    }
+
+    private Stream<Service> deployed() {
+        return changes.stored().stream().map(ServiceSpec::name).distinct().flatMap(name -> view.serviceByName(name).stream());
+    }
+
+    /// Notes the nodes that a stored spec may have to leave.
+    private void noteAffected(ServiceSpec spec) {
+        if (!movesTasks) {
             return;
         }
         var volumes = new ServiceVolumes(spec);
         view.claims().stream()
                 .filter(claim -> volumes.uses(claim.volume()))
                 .forEach(claim -> affected.add(claim.node()));
-        if (before != null && !before.spec().task().placement().equals(spec.task().placement())) {
-            view.tasksOf(before.id()).stream()
-                    .filter(task -> task.number() != 0 && VolumeLocations.isLive(task))
+        ServiceSpec before = changes.current().get(spec.name());
+        if (before != null && !before.task().placement().equals(spec.task().placement())) {
+            view.serviceByName(spec.name()).stream()
+                    .flatMap(service -> copy.liveTasks(service).stream())
+                    .filter(task -> task.number() != 0)
                     .forEach(task -> affected.add(Objects.requireNonNull(task.nodeId())));
         }
     }

@@ -377,7 +377,6 @@ record HandoverRun(
                                 volume,
                                 view.claim(volume).map(claim -> claim.meta().version()).orElse(0L),
                                 ready.target(),
-                                false,
                                 copies.get(volume),
                                 !copies.containsKey(volume)))
                 .flatMap(change -> ClaimOps.actions(view, change))

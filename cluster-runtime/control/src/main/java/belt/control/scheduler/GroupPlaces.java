@@ -1,5 +1,6 @@
 package belt.control.scheduler;
 
+import belt.model.Role;
 import belt.control.volume.VolumeLocations;
 import belt.model.Mount;
 import belt.model.Node;
@@ -103,11 +104,7 @@ final class GroupPlaces {
                         .flatMap(name -> view.serviceByName(name).stream())
                         .toList()) {
             long slot = firstSlot(view, service.id());
-            List<Task> tasks =
-                    view.tasksOf(service.id()).stream()
-                            .filter(task -> task.slot() == slot)
-                            .sorted(Comparator.comparingLong(Task::number))
-                            .toList();
+            List<Task> tasks = tasksIn(view, service, slot);
             boolean asking = service.spec().name().equals(spec.name());
             Member member = member(view, service, slot, tasks, asking);
             members.put(service.spec().name(), member);
@@ -169,6 +166,31 @@ final class GroupPlaces {
                 });
     }
 
+    /// Where a whole group goes, whichever of its tasks comes first.
+    Optional<TrialScheduler.Division> divide(View view, HostGroup group) {
+        var members = new ArrayList<Member>();
+        var occupied = new HashSet<NodeId>();
+        for (String name : group.names()) {
+            Service service = view.serviceByName(name).orElseThrow();
+            long slot = firstSlot(view, service.id());
+            Member member = member(view, service, slot, tasksIn(view, service, slot), false);
+            members.add(member);
+            Stream.ofNullable(member.node()).map(NodeId::new).forEach(occupied::add);
+        }
+        return HostGroup.choose(members, hosts(occupied, -1))
+                .map(host -> new TrialScheduler.Division(
+                        new NodeId(host.key()),
+                        members.stream().filter(each -> each.canJoin(host)).toList(),
+                        members.stream().filter(each -> !each.canJoin(host)).toList()));
+    }
+
+    private static List<Task> tasksIn(View view, Service service, long slot) {
+        return view.tasksOf(service.id()).stream()
+                .filter(task -> task.slot() == slot)
+                .sorted(Comparator.comparingLong(Task::number))
+                .toList();
+    }
+
     private static String reason(List<Member> members, ServiceSpec spec, Host host) {
         String other =
                 members.stream()
@@ -207,7 +229,8 @@ final class GroupPlaces {
         return Member.of(service.id().value(), spec, dataNode, asking ? null : node, reservedOn);
     }
 
-    /// A group does not leave a node that is paused, is rebooting, or has not yet reached a new leader.
+    /// A group does not leave a node that is paused, is rebooting, or has not yet reached a new leader. Of two nodes with
+    /// as many tasks, it prefers a worker.
     private List<Host> hosts(Set<NodeId> occupied, int preferred) {
         var hosts = new ArrayList<Host>();
         table.forEach(index -> {
@@ -220,7 +243,7 @@ final class GroupPlaces {
                             node.id().value(),
                             table.candidate(index).withAvailable(available),
                             () -> table.capacity(index),
-                            index == preferred ? -1 : table.tasks(index)));
+                            index == preferred ? -1 : 2L * table.tasks(index) + (node.role() == Role.MANAGER ? 1 : 0)));
         });
         return hosts;
     }

@@ -45,8 +45,7 @@ public final class Scheduler implements ControlLoop {
             InstantSource clock,
             TaskMoves moves,
             Replacements replacements,
-            LongAdder placements) {
-        this(outbox, clock, moves, replacements, placements, Candidate::of, ReasonLog::new);
+            LongAdder placements, Function<Node, Candidate> candidates) { this(outbox, clock, moves, replacements, placements, candidates, ReasonLog::new);
     }
 
     /// For a {@link TrialScheduler}.

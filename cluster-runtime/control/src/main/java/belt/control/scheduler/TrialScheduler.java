@@ -1,5 +1,6 @@
 package belt.control.scheduler;
 
+import belt.model.VolumeClaim;
 import belt.control.loop.Outbox;
 import belt.model.Node;
 import belt.model.NodeFit;
@@ -29,6 +30,11 @@ import java.util.function.Function;
 public final class TrialScheduler implements AutoCloseable {
     /// How often its clock skips to the next timer. Tasks that follow others are tried again only then.
     private static final int TIMERS = 3;
+
+    /// The node of a {@link HostGroup}.
+    ///
+    /// @param apart the members that their data or constraints keep from it
+    public record Division(NodeId node, List<HostGroup.Member> together, List<HostGroup.Member> apart) {}
 
     private final Store store;
     private final Outbox outbox = new Outbox(this::commit);
@@ -87,8 +93,8 @@ public final class TrialScheduler implements AutoCloseable {
 
     /// Keeps room on a node for one task of each entry until the next {@link #run}, or for none if one does not fit.
     public boolean reserve(List<Service> services, NodeId node) {
-        SchedulerState state = scheduler.requireState();
-        NodeTable table = state.table();
+        observe();
+        SchedulerState state = scheduler.requireState(); NodeTable table = state.table();
         int index = table.indexOf(node);
         int before = reservations.size();
         for (Service service : services) {
@@ -142,6 +148,17 @@ public final class TrialScheduler implements AutoCloseable {
                                 ? places.findHome(view, service.spec(), -1)
                                 : Optional.<GroupPlaces.Home>empty())
                 .map(home -> state.table().node(home.node()).id());
+    }
+
+    public Optional<Division> divide(HostGroup group) {
+        observe();
+        SchedulerState state = scheduler.requireState();
+        return store.read(view -> new GroupPlaces(state.table(), state.nodeUsage()).divide(view, group));
+    }
+
+    /// The node on which the volumes of a slot's task are claimed, or would be.
+    public Optional<NodeId> findDataNode(ServiceSpec spec, long slot) {
+        return store.read(view -> ClaimedPlace.of(view, spec, slot)).claims().stream().findFirst().map(VolumeClaim::node);
     }
 
     private Need acquire(Service service) {

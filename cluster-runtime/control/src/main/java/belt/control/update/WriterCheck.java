@@ -1,5 +1,7 @@
 package belt.control.update;
 
+import java.util.stream.Stream;
+import belt.model.Service;
 import belt.control.slot.ImagePreparer;
 import belt.model.NodeId;
 import belt.model.NodeVolumes;
@@ -61,19 +63,16 @@ public record WriterCheck(ImagePreparer images, Store store, Survey survey, Exec
         }
         return writers.foreignTo(service, claimed::contains).stream()
                 .filter(writer -> !writers.sharedBefore(service, writer))
-                .filter(writer -> store.read(view -> excludesOthers(view, writer)))
+                .filter(writer -> store.read(view -> excludesOthers(view.services().stream().map(Service::spec), writer)))
                 .<Result>map(Result.VolumeInUse::new)
                 .findFirst()
                 .orElseGet(Result.Ready::new);
     }
 
     /// The task of a removed service is being stopped, and its node waits for that.
-    private static boolean excludesOthers(View view, VolumeWriter writer) {
+    public static boolean excludesOthers(Stream<ServiceSpec> services, VolumeWriter writer) {
         return !writer.task()
-                || view.services().stream()
-                        .filter(each -> each.spec().name().equals(writer.service()))
-                        .anyMatch(each ->
-                                new ServiceVolumes(each.spec())
-                                        .excludesOthersFrom(writer.source()));
+                || services.filter(each -> each.name().equals(writer.service()))
+                        .anyMatch(each -> new ServiceVolumes(each).excludesOthersFrom(writer.source()));
     }
 }

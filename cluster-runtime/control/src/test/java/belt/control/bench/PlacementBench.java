@@ -1,5 +1,6 @@
 package belt.control.bench;
 
+import belt.model.placement.Candidate;
 import belt.control.FakeClock;
 import belt.control.FakeLog;
 import belt.control.Specs;
@@ -67,7 +68,7 @@ public final class PlacementBench {
                                 clock,
                                 new TaskMoves(),
                                 new Replacements(),
-                                new LongAdder()),
+                                new LongAdder(), Candidate::of),
                         second,
                         store,
                         clock);

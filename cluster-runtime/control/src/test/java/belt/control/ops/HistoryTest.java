@@ -73,15 +73,11 @@ class HistoryTest {
         long version =
                 cluster.store.read(view -> view.claim("data")).orElseThrow().meta().version();
         try (var _ = ADA.begin()) {
-            long held =
-                    claims.put(
-                            List.of(
-                                    new ClaimChange(
-                                            "data", version, node.id(), true, null, false)));
+            
             claims.put(
                     List.of(
                             new ClaimChange(
-                                    "data", held, node.id(), false, first.nextCopy(), false)));
+                                    "data", version, node.id(), first.nextCopy(), false)));
         }
         assertThat(history())
                 .extracting(PastChange::edit)
@@ -97,7 +93,7 @@ class HistoryTest {
                 cluster.store.read(view -> view.claim("data")).orElseThrow().meta().version();
         try (var _ = ADA.begin()) {
             new ClaimOps(cluster.store, cluster.log)
-                    .put(List.of(new ClaimChange("data", version, other.id(), false, null, true)));
+                    .put(List.of(new ClaimChange("data", version, other.id(), null, true)));
         }
         assertThat(history())
                 .extracting(PastChange::edit)

@@ -165,7 +165,7 @@ class ClaimsTest {
         assertThat(claim("data").moving()).isFalse();
         var commit =
                 new ClaimChange(
-                        "data", held.meta().version(), other(held).id(), false, null, false);
+                        "data", held.meta().version(), other(held).id(), null, false);
         assertThatThrownBy(() -> new ClaimOps(cluster.store, cluster.log).put(List.of(commit)))
                 .isInstanceOf(BeltException.Conflict.class);
     }

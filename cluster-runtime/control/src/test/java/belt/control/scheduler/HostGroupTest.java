@@ -153,7 +153,7 @@ class HostGroupTest {
         long version =
                 cluster.store.read(view -> view.claim("data")).orElseThrow().meta().version();
         new ClaimOps(cluster.store, cluster.log)
-                .put(List.of(new ClaimChange("data", version, nodes.get(2), false, null, true)));
+                .put(List.of(new ClaimChange("data", version, nodes.get(2), null, true)));
         assertThat(commonNode(db, proxy)).isEqualTo(nodes.get(2));
         cluster.availability(nodes.get(2), Availability.DRAIN);
         assertThat(places(db, proxy)).isEmpty();

@@ -228,7 +228,7 @@ class VolumePlacementTest {
         NodeId chosen = places(web).getFirst();
         assertThatThrownBy(() -> update(jobs, spec("jobs", CLAIM)))
                 .hasMessageContaining("belt volume move --no-copy data NODE");
-        claims.put(List.of(new ClaimChange("data", 0, chosen, false, null, true)));
+        claims.put(List.of(new ClaimChange("data", 0, chosen, null, true)));
         update(jobs, spec("jobs", CLAIM));
         assertThat(places(jobs)).containsExactly(chosen);
     }
@@ -306,7 +306,7 @@ class VolumePlacementTest {
         claims.put(
                 List.of(
                         new ClaimChange(
-                                "data", 0, nodes.get(0), false, VolumeIdentity.create(), false)));
+                                "data", 0, nodes.get(0), VolumeIdentity.create(), false)));
         VolumeClaim backedUp = claim().orElseThrow();
         claims.put(
                 List.of(
@@ -314,7 +314,6 @@ class VolumePlacementTest {
                                 "data",
                                 backedUp.meta().version(),
                                 nodes.get(1),
-                                false,
                                 null,
                                 true)));
         report(
@@ -340,7 +339,7 @@ class VolumePlacementTest {
     void aClaimFollowsAMachineThatReturnsWithAnotherId() {
         var copy = new LocalVolume("data", false, VolumeIdentity.create(), false);
         claims.put(
-                List.of(new ClaimChange("data", 0, nodes.get(0), false, copy.identity(), false)));
+                List.of(new ClaimChange("data", 0, nodes.get(0), copy.identity(), false)));
         ServiceId db = services.create(spec("db", CLAIM));
         cluster.propose(new Action.RemoveNode(nodes.get(0)));
         NodeId returned = cluster.join(Specs.node("node1")).id();

@@ -1,5 +1,6 @@
 package belt.daemon.api;
 
+import belt.model.preview.ConfirmedDeployment;
 import belt.control.deploy.DeploymentOps;
 import belt.control.image.ImagePlatforms;
 import belt.control.ops.ClaimOps;
@@ -15,7 +16,6 @@ import belt.control.ops.NodeOps;
 import belt.control.ops.OperatorOps;
 import belt.control.ops.ResourceOps;
 import belt.control.ops.ServiceOps;
-import belt.control.ops.ServiceRisks;
 import belt.control.ops.TicketOps;
 import belt.control.roles.RaftMembership;
 import belt.control.scheduler.PlacementReport;
@@ -105,9 +105,7 @@ public final class DaemonControl implements ClusterControl {
         this.role = role;
         this.membership = new RaftAdapter(role.raft(), role.self());
         this.services = role.services();
-        this.platforms =
-                new ImagePlatforms(image ->
-                        role.leader().flatMap(leader -> leader.images().findArchitecture(image)));
+        this.platforms = role.platforms();
         this.deployments = new DeploymentOps(role.store(), role.raft());
         this.nodes = new NodeOps(role.store(), role.raft(), membership);
         this.drains = new DrainOps(role.store(), role.raft(), role.clock());
@@ -163,13 +161,13 @@ public final class DaemonControl implements ClusterControl {
     }
 
     @Override
-    public Preview preview(Proposal proposal) throws InterruptedException {
-        return role.previews().of(proposal);
+    public Preview preview(Proposal proposal, boolean trusted) throws InterruptedException {
+        return role.previews().of(proposal, trusted);
     }
 
     @Override
-    public List<Finding> risks(@Nullable ServiceSpec current, ServiceSpec wanted, boolean reverts) {
-        return role.store().read(view -> ServiceRisks.of(view, current, wanted, reverts));
+    public List<Finding> risks(Proposal write) throws InterruptedException {
+        return role.previews().risks(write);
     }
 
     @Override
@@ -275,13 +273,13 @@ public final class DaemonControl implements ClusterControl {
     }
 
     @Override
-    public void submit(DeploymentRequest request) {
-        deployments.submit(request, ChangeAuthor.current().orElseThrow());
+    public ConfirmedDeployment.Receipt submit(ConfirmedDeployment deployment) throws InterruptedException {
+        return role.previews().admit(deployment, request -> deployments.submit(request, ChangeAuthor.current().orElseThrow()));
     }
 
     @Override
-    public boolean isOutdated(DeploymentRequest request) {
-        return deployments.isOutdated(request);
+    public boolean isOutdated(String stack, DeploymentRequest.@Nullable Basis basis) {
+        return basis != null && deployments.isOutdated(stack, basis);
     }
 
     @Override

@@ -1,5 +1,8 @@
 package belt.daemon.config;
 
+import belt.model.Node;
+import java.util.function.Function;
+import belt.model.placement.Candidate;
 import belt.model.Location;
 import java.nio.file.Path;
 import java.util.List;
@@ -45,9 +48,10 @@ public record DaemonConfig(
     /// @param bindAddress the local address of the cluster port and the Raft port
     /// @param logDir the folder in which the supervisor keeps the logs of beltd and the engine
     /// @param timers how fast the node follows changes
-    public record BuiltIn(String bindAddress, Path logDir, Timers timers) {
+    /// @param candidates describes a node to the filters of the scheduler and of its previews
+    public record BuiltIn(String bindAddress, Path logDir, Timers timers, Function<Node, Candidate> candidates) {
         public static final BuiltIn DEFAULT =
-                new BuiltIn("0.0.0.0", Path.of("/var/log/belt"), Timers.DEFAULT);
+                new BuiltIn("0.0.0.0", Path.of("/var/log/belt"), Timers.DEFAULT, Candidate::of);
     }
 
     public DaemonConfig {
@@ -155,7 +159,7 @@ public record DaemonConfig(
                 labels,
                 logLevel,
                 location,
-                new BuiltIn(other, builtIn.logDir(), builtIn.timers()));
+                new BuiltIn(other, builtIn.logDir(), builtIn.timers(), builtIn.candidates()));
     }
 
     public Timers timers() {

@@ -1,5 +1,8 @@
 package belt.daemon.membership;
 
+import belt.model.Node;
+import java.util.function.Function;
+import belt.model.placement.Candidate;
 import belt.api.Message;
 import belt.api.RoleMessage;
 import belt.api.SessionMessage;
@@ -75,14 +78,14 @@ public final class LeaderRole implements AutoCloseable {
             RaftMembership membership,
             ManagerDirectory managers,
             NodeId self,
-            DispatcherSettings dispatching,
+            DispatcherSettings dispatching, Function<Node, Candidate> candidates,
             InstantSource clock,
             Instant managerStarted) {
         this.membership = membership;
         this.images = new ImageTracker(store, clock);
         this.volumes = new VolumeSurveys();
         var preparer = new WriterCheck(images, store, volumes::ask, Thread::startVirtualThread);
-        this.loops = new ControlLoops(store, proposer, clock, preparer);
+        this.loops = new ControlLoops(store, proposer, clock, preparer, candidates);
         this.deployments =
                 new Deployments(
                         store,

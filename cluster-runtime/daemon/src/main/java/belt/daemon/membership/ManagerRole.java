@@ -1,5 +1,13 @@
 package belt.daemon.membership;
 
+import belt.model.Node;
+import java.util.function.Function;
+import belt.model.placement.Candidate;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.Set;
+import java.util.Map;
+import belt.model.NodeVolumes;
+import belt.control.image.ImagePlatforms;
 import belt.agent.image.ImageExchange;
 import belt.api.SessionMessage.ManagerAddress;
 import belt.control.allocator.PortAllocator;
@@ -90,7 +98,9 @@ public final class ManagerRole implements AutoCloseable {
     private final LockWatch lockWatch;
     private final DispatcherSettings dispatching;
     private final InstantSource clock;
-    private final Previews previews;
+    private final ImagePlatforms platforms;
+ private final Function<Node, Candidate> candidates;
+ private final Previews previews;
     private final ServiceOps services;
     private final Instant startedAt;
     private volatile boolean handsOver = true;
@@ -108,7 +118,9 @@ public final class ManagerRole implements AutoCloseable {
             Supplier<List<ManagerAddress>> told,
             InstantSource clock) {
         this.clock = clock;
-        this.previews = new Previews(store, clock);
+        this.candidates = config.builtIn().candidates();
+ this.platforms = new ImagePlatforms(image -> leader().flatMap(role -> role.images().findArchitecture(image)));
+        this.previews = new Previews(store, clock, platforms, this::survey, candidates);
         this.startedAt = clock.instant();
         this.dispatching = config.timers().dispatcher();
         this.self = new NodeId(identity.get().nodeId());
@@ -264,8 +276,20 @@ public final class ManagerRole implements AutoCloseable {
         return services;
     }
 
+    public ImagePlatforms platforms() {
+        return platforms;
+    }
+
     public Previews previews() {
         return previews;
+    }
+
+    /// A client is waiting, so a slow node gets only as long as in one of its own requests.
+    private Map<NodeId, NodeVolumes> survey(Set<NodeId> nodes) throws InterruptedException {
+        LeaderRole role = leading.get();
+        return role == null || nodes.isEmpty()
+                ? Map.of()
+                : role.volumes().ask(nodes, ThreadLocalRandom.current().nextLong(Long.MAX_VALUE));
     }
 
     /// What runs only on the leader; empty if this manager does not lead.
@@ -297,9 +321,7 @@ public final class ManagerRole implements AutoCloseable {
                         new RaftAdapter(raft, self),
                         directory,
                         self,
-                        dispatching,
-                        clock,
-                        startedAt);
+                        dispatching, candidates, clock, startedAt);
         role.dispatcher().follow(raft::stretch);
         role.dispatcher().watchLogs(raft::stalledFollowers);
         running = role;

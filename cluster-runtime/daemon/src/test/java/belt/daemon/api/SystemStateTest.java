@@ -1,5 +1,7 @@
 package belt.daemon.api;
 
+import belt.model.preview.Background;
+import belt.model.preview.ConfirmedDeployment;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -333,7 +335,7 @@ class SystemStateTest {
                                 List.of(),
                                 new TimeLimit(Duration.ofMinutes(1), false));
 
-                assertThatThrownBy(() -> ci.deployments().submit(request))
+                assertThatThrownBy(() -> ci.deployments().submit(new ConfirmedDeployment(request, Background.NONE, List.of())))
                         .hasMessageContaining("needs the role admin");
             }
             assertThat(ci.resources().list(DeploymentState.KIND)).isEmpty();

@@ -277,7 +277,7 @@ final class DataSimulation {
             VolumeIdentity identity,
             long content) {
         target.disk.stage(identity, content);
-        return new ClaimChange(claim.volume(), version, target.id, false, identity, false);
+        return new ClaimChange(claim.volume(), version, target.id, identity, false);
     }
 
     /// Does not wait for the old node, whose task may still run.
@@ -308,7 +308,6 @@ final class DataSimulation {
                                 claim.volume(),
                                 claim.meta().version(),
                                 target.id,
-                                false,
                                 null,
                                 true);
                     });

@@ -329,7 +329,7 @@ class HandoverSimulationTest {
         world.runUntil(State.REPLACING);
         var claims = new ClaimOps(world.cluster.store, world.cluster.log);
         long version = world.claim("data").meta().version();
-        var change = new ClaimChange("data", version, world.home().id, false, null, false);
+        var change = new ClaimChange("data", version, world.home().id, null, false);
         assertThatThrownBy(() -> claims.put(List.of(change)))
                 .hasMessageContaining(world.handover().operation());
         assertThatThrownBy(() -> claims.remove("data", version))

@@ -1,5 +1,8 @@
 package belt.daemon.testkit;
 
+import java.util.function.Predicate;
+import belt.model.Node;
+import belt.model.placement.Candidate;
 import belt.client.ChangePolicy;
 import belt.client.ClusterClient;
 import belt.client.link.Patience;
@@ -64,6 +67,7 @@ public final class TestNode {
     private final FakeMachine machine;
     private final ClusterClient api;
     private final List<BeltException> failures = new CopyOnWriteArrayList<>();
+    private volatile Predicate<Node> filter = _ -> true;
     private volatile @Nullable Daemon daemon;
     private volatile String lastId = "";
     private volatile Duration clockError = Duration.ZERO;
@@ -138,10 +142,15 @@ public final class TestNode {
                 machine.labels(),
                 "info",
                 machine.location(),
-                new DaemonConfig.BuiltIn(address, folder.resolve("log"), shared.timers()));
+                new DaemonConfig.BuiltIn(address, folder.resolve("log"), shared.timers(), node -> Candidate.of(node).withAvailable(node.usable() && filter.test(node))));
     }
 
     /// What it reports of itself.
+    /// Gives this manager's scheduler one more filter, of which no client can know.
+    public void filterNodes(Predicate<Node> passes) {
+        filter = passes;
+    }
+
     public FakeMachine machine() {
         return machine;
     }

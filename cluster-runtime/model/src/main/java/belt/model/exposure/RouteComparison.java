@@ -32,8 +32,7 @@ public final class RouteComparison {
     public static final Comparator<ServiceSpec> REMOVAL_ORDER =
             Comparator.comparing(
                     service ->
-                            service.routes().stream().anyMatch(Route::isProtected)
-                                    ? service.routes().stream().min(PRECEDENCE)
+                            hasProtectedRoute(service) ? service.routes().stream().min(PRECEDENCE)
                                     : Optional.<Route>empty(),
                     (one, other) ->
                             one.isPresent() && other.isPresent()
@@ -47,6 +46,10 @@ public final class RouteComparison {
     }
 
     private RouteComparison() {}
+
+    public static boolean hasProtectedRoute(ServiceSpec service) {
+        return service.routes().stream().anyMatch(Route::isProtected);
+    }
 
     /// The hosts and paths that may be served to more clients once `restored` replaces `current`.
     ///

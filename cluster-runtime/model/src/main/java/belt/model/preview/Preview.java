@@ -30,6 +30,10 @@ public record Preview(
         findings = List.copyOf(findings);
     }
 
+    public Preview withFindings(List<Finding> others) {
+        return new Preview(data, stranded, reassignments, conflicts, disks, others);
+    }
+
     /// Data that a service has on a node and will not have elsewhere.
     ///
     /// @param service empty for a claimed volume that none uses

@@ -1,5 +1,9 @@
 package belt.model.preview;
 
+import org.jspecify.annotations.Nullable;
+import java.util.stream.Stream;
+import belt.model.deploy.request.DeploymentStep;
+import belt.model.deploy.request.DeploymentRequest;
 import belt.model.NodeId;
 import belt.model.NodeSpec;
 import belt.model.Role;
@@ -14,10 +18,32 @@ import java.util.Map;
 /// @param movesVolumes whether the claimed volumes of evacuated nodes go along with their tasks
 /// @param reassignsClaims whether default claims go to another node, without their data, although their tasks could wait. The removal of
 ///     a node always has this effect
+/// @param dryRun whether it is for `--plan`: the client's role then causes only a warning, and the new tasks are placed too
+/// @param provisional whether the command first changes nodes or settings in ways that no step describes. What that may mend is not
+///     refused until the deployment is submitted
 public record Proposal(
-        List<Step> steps, boolean movesVolumes, boolean reassignsClaims, Intent intent) {
+        List<Step> steps, boolean movesVolumes, boolean reassignsClaims, Intent intent,
+        Background background, boolean dryRun, boolean provisional) {
     public Proposal {
         steps = List.copyOf(steps);
+    }
+
+    /// A change that is about to be made.
+    public static Proposal of(List<Step> steps, boolean reverts, Background background) {
+        return new Proposal(steps, false, false, reverts ? Intent.REVERT : Intent.CHANGE, background, false, false);
+    }
+
+    public Proposal withSteps(List<Step> others) {
+        return new Proposal(others, movesVolumes, reassignsClaims, intent, background, dryRun, provisional);
+    }
+
+    /// The specs that its steps store.
+    public Stream<ServiceSpec> specs() {
+        return steps.stream().flatMap(step -> switch (step) {
+            case Step.PutService(var spec, _) -> Stream.of(spec);
+            case Step.Deploy deploy -> deploy.steps().stream().flatMap(each -> each.deployed().stream());
+            default -> Stream.<ServiceSpec>empty();
+        });
     }
 
     /// How the steps for services are judged.
@@ -54,6 +80,18 @@ public record Proposal(
 
         /// The tasks move for the steps so far, before the next ones are made.
         record Settle() implements Step {}
+
+        /// The steps of a {@link DeploymentRequest}, as far as they are known before its images are built.
+        ///
+        /// @param basis null if the steps are valid for any state
+        record Deploy(String stack, DeploymentRequest.@Nullable Basis basis, List<DeploymentStep> steps) implements Step {
+            public Deploy {
+                steps = List.copyOf(steps);
+            }
+        }
+
+        /// A claimed volume goes to another node with its data. Only the other writers there are checked.
+        record MoveVolume(String volume, NodeId node) implements Step {}
     }
 
     /// The request that stores a spec.

@@ -1,5 +1,6 @@
 package belt.operations.applications;
 
+import belt.operations.applications.deploy.Consent;
 import belt.client.ClusterClient;
 import belt.core.Secret;
 import belt.model.ServiceSpec;
@@ -93,10 +94,13 @@ public final class ApplicationsWiring {
                 recoveryCheck(),
                 deploymentOperations(),
                 context.out(),
-                context.access(),
-                imageBuilds(logins.sendable()),
+                context.access(), new WorkspaceWiring(context).risks(), imageBuilds(logins.sendable()),
                 () -> stackRun(logins),
                 this::adopter);
+    }
+
+    public Consent consent() {
+        return new Consent(access.apis(), context.out(), new WorkspaceWiring(context).risks());
     }
 
     public Adopter adopter() {

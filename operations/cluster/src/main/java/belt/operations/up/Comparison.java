@@ -1,5 +1,6 @@
 package belt.operations.up;
 
+import belt.operations.applications.relocation.Forecast;
 import belt.model.Dialect;
 import belt.operations.applications.deploy.Deployer;
 import belt.operations.applications.stack.StackPlan;
@@ -51,13 +52,11 @@ public record Comparison(
 
     /// What the steps do to the nodes before services are deployed.
     Deployer.Nodes nodes() {
+        boolean change = steps.stream().anyMatch(Comparison::changesNodes);
+        Forecast forecast = whole ? risks.forecast() : null;
         return new Deployer.Nodes(
-                whole && !currentState.nodes().isEmpty(),
-                steps.stream().anyMatch(Comparison::changesNodes),
-                steps.stream()
-                        .mapToLong(
-                                step -> step instanceof UpStep.Join join ? join.names().size() : 0)
-                        .sum());
+                forecast == null ? null : forecast.provisional(change || steps.stream().anyMatch(UpStep.ConfigureDns.class::isInstance)),
+                change);
     }
 
     private static boolean changesNodes(UpStep step) {

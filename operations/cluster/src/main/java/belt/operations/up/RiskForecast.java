@@ -1,5 +1,6 @@
 package belt.operations.up;
 
+import belt.operations.applications.relocation.Relocation;
 import belt.client.ClusterClient;
 import belt.client.NodeSummary;
 import belt.core.BeltException;
@@ -47,17 +48,17 @@ record RiskForecast(
         if (currentState.nodes().isEmpty()) {
             return unseen(steps);
         }
-        if (steps.stream().allMatch(UpStep.Repair.class::isInstance)
-                && stacks.stream().noneMatch(StackPlan::changes)) {
-            return UpRisks.NONE;
+        if (steps.stream().allMatch(UpStep.Repair.class::isInstance)) {
+            return new UpRisks(Forecast.of(apis.recentManager()).reassigningClaims(), Relocation.NONE, Optional.empty());
         }
         ClusterClient client = apis.manager().client();
         MachineNodes nodes = MachineNodes.of(cluster, client.nodes().list());
         Forecast forecast = Forecast.of(client).reassigningClaims();
-        Stream.concat(UpStep.deployments(steps), stacks.stream())
-                .forEach(plan -> plan.applyTo(forecast));
-        changeNodes(forecast, steps, nodes, currentState);
-        return new UpRisks(forecast.result(), quorumLoss(steps, nodes));
+        changeNodes(forecast, steps, nodes);
+        if (forecast.mayEvict() || Stream.concat(UpStep.deployments(steps), stacks.stream()).anyMatch(plan -> plan.services().findAny().isPresent())) {
+            addMachines(forecast, steps, currentState);
+        }
+        return new UpRisks(forecast, Relocation.NONE, quorumLoss(steps, nodes));
     }
 
     /// No manager has answered: there is no cluster yet, or the machines to remove are its silent managers.
@@ -70,17 +71,21 @@ record RiskForecast(
             return UpRisks.NONE;
         }
         Managers managers = search.all();
-        return new UpRisks(
-                outages.apply(managers, removed).ofDeletion(), managers.lossWithout(removed));
+        return new UpRisks(null, outages.apply(managers, removed).ofDeletion(), managers.lossWithout(removed));
     }
 
-    private void changeNodes(
-            Forecast forecast, List<UpStep> steps, MachineNodes nodes, CurrentState current)
-            throws InterruptedException {
-        Map<String, Map<String, String>> labels =
-                only(UpStep.SetLabels.class, steps)
-                        .collect(
-                                Collectors.toMap(UpStep.SetLabels::name, UpStep.SetLabels::labels));
+    private static Map<String, Map<String, String>> labels(List<UpStep> steps) {
+   return only(UpStep.SetLabels.class, steps).collect(Collectors.toMap(UpStep.SetLabels::name, UpStep.SetLabels::labels));
+}
+
+private static Map<String, Availability> availability(List<UpStep> steps) {
+   var availability = new HashMap<String, Availability>();
+   only(UpStep.SetAvailability.class, steps).forEach(each -> each.names().forEach(name -> availability.put(name, each.availability())));
+   return availability;
+}
+
+private static void changeNodes(Forecast forecast, List<UpStep> steps, MachineNodes nodes) {
+   Map<String, Map<String, String>> labels = labels(steps);
         Map<String, Boolean> roles =
                 only(UpStep.ChangeRole.class, steps)
                         .collect(
@@ -93,10 +98,7 @@ record RiskForecast(
         var labelsById = new HashMap<String, Map<String, String>>();
         labels.forEach((name, wanted) ->
                 nodes.find(name).ifPresent(node -> labelsById.put(node.id(), wanted)));
-        var availability = new HashMap<String, Availability>();
-        only(UpStep.SetAvailability.class, steps)
-                .forEach(step ->
-                        step.names().forEach(name -> availability.put(name, step.availability())));
+        Map<String, Availability> availability = availability(steps);
         for (NodeSummary node : nodes.all()) {
             NodeSpec spec = node.spec();
             Availability wanted = availability.get(nodes.nameOf(node));
@@ -114,9 +116,11 @@ record RiskForecast(
             }
         }
         forecast.delete(nodes.all().stream().filter(node -> removed.contains(node.id())).toList());
-        if (!forecast.mayEvict()) {
-            return;
         }
+
+private void addMachines(Forecast forecast, List<UpStep> steps, CurrentState current) throws InterruptedException {
+   Map<String, Map<String, String>> labels = labels(steps);
+   Map<String, Availability> availability = availability(steps);
         var ordered = new HashMap<String, HostFacts>();
         for (UpStep.MakeMachines step : only(UpStep.MakeMachines.class, steps).toList()) {
             HostFacts host = describe(step);

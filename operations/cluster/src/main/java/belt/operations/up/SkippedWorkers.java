@@ -1,5 +1,6 @@
 package belt.operations.up;
 
+import belt.operations.applications.relocation.Relocation;
 import belt.core.BeltException;
 import belt.core.CoreProblem;
 import belt.core.NameRanges;
@@ -52,7 +53,7 @@ public final class SkippedWorkers {
 
     /// Managers are never skipped. Neither are new workers that may have to take over tasks or volumes, that may already have the
     /// data of a new service, or that are checked before a purchase.
-    public SkippedWorkers(ClusterState cluster, ClusterFile file, Comparison plan) {
+    public SkippedWorkers(ClusterState cluster, ClusterFile file, Comparison plan, Relocation relocation) {
         total = file.names().size() + plan.currentState().made().size();
         existing = plan.currentState().machines();
         file.machines().stream()
@@ -71,7 +72,7 @@ public final class SkippedWorkers {
                                 (a, b) -> a.isAfter(b) ? a : b);
                     }
                 });
-        boolean evicts = !plan.risks().relocation().reassignments().isEmpty();
+        boolean evicts = !relocation.reassignments().isEmpty();
         for (UpStep step : plan.steps()) {
             switch (step) {
                 case UpStep.Join join -> joining.addAll(join.names());

@@ -1,5 +1,7 @@
 package belt.operations.up;
 
+import belt.operations.applications.stack.StackPlan;
+import belt.client.ClientProblem;
 import belt.core.BeltException;
 import belt.model.TaskBudget;
 import belt.operations.up.clusterfile.ClusterFile;
@@ -35,7 +37,8 @@ public record TaskLimitCheck(ClusterProviders providers, Reporter out) {
     }
 
     private static void reserve(TaskBudget budget, Comparison plan) {
-        plan.servicePlans().forEach(stack -> stack.reserveTasks(budget));
+        plan.servicePlans().stream().flatMap(StackPlan::services).flatMap(spec -> budget.tryPut(spec).stream()).findFirst()
+   .ifPresent(message -> { throw new BeltException.InvalidInput(ClientProblem.REFUSED, message); });
     }
 
     /// Assumes the maximum if the size of a manager is unknown.

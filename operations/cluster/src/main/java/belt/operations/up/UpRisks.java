@@ -1,12 +1,15 @@
 package belt.operations.up;
 
+import org.jspecify.annotations.Nullable;
+import belt.operations.applications.relocation.Forecast;
 import belt.operations.applications.relocation.Relocation;
 import java.util.Optional;
 
 /// What the steps of `up` put at risk in a cluster that exists.
 ///
-/// @param relocation what becomes of tasks and their data
+/// @param forecast has the changes of nodes; null if no manager has answered
+/// @param unseen what is said about tasks and their data in that case
 /// @param quorumLoss the warning about managers that are demoted or removed
-public record UpRisks(Relocation relocation, Optional<String> quorumLoss) {
-    static final UpRisks NONE = new UpRisks(Relocation.NONE, Optional.empty());
+public record UpRisks(@Nullable Forecast forecast, Relocation unseen, Optional<String> quorumLoss) {
+    static final UpRisks NONE = new UpRisks(null, Relocation.NONE, Optional.empty());
 }

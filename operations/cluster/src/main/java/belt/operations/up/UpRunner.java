@@ -63,7 +63,7 @@ public record UpRunner(
             targets.apply(Progress.NONE).fixed().record();
         }
         repairs.start();
-        List<Preview.Reassignment> reassignments = plan.risks().relocation().reassignments();
+        List<Preview.Reassignment> reassignments = deployment.relocation().reassignments();
         claims.run(
                 reassignments.stream()
                         .filter(each ->

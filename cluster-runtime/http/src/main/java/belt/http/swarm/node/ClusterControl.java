@@ -1,5 +1,6 @@
 package belt.http.swarm.node;
 
+import belt.model.preview.ConfirmedDeployment;
 import belt.core.Bytes;
 import belt.core.Secret;
 import belt.model.AccessEvent;
@@ -85,12 +86,12 @@ public interface ClusterControl {
     Balance balance(Set<ServiceId> services);
 
     /// What a change would do to tasks and their data. Changes nothing.
-    Preview preview(Proposal proposal) throws InterruptedException;
-
-    /// What a new spec puts at risk, as a preview names it.
     ///
-    /// @param current null if the service is created
-    List<Finding> risks(@Nullable ServiceSpec current, ServiceSpec wanted, boolean reverts);
+    /// @param trusted whether the client's role may deploy
+    Preview preview(Proposal proposal, boolean trusted) throws InterruptedException;
+
+    /// What a write puts at risk, as a preview names it.
+    List<Finding> risks(Proposal write) throws InterruptedException;
 
     /// Replaces some tasks by the rules of their service's updates.
     ///
@@ -158,11 +159,11 @@ public interface ClusterControl {
     /// Records that the current request's deployment has failed.
     void recordFailure();
 
-    /// Stores a deployment, which the leader then carries out.
-    void submit(DeploymentRequest request);
+    /// Judges a deployment, and stores it unless a finding stands against it. Has no effect if a deployment has its ID.
+    ConfirmedDeployment.Receipt submit(ConfirmedDeployment deployment) throws InterruptedException;
 
-    /// Whether its stack has changed since a deployment was planned.
-    boolean isOutdated(DeploymentRequest request);
+    /// Whether a stack has changed since a deployment was planned.
+    boolean isOutdated(String stack, DeploymentRequest.@Nullable Basis basis);
 
     /// @return false if the deployment has ended or does not exist
     boolean cancelDeployment(String id);

@@ -167,7 +167,6 @@ public final class ClaimsApi {
                 volume,
                 version,
                 node.id(),
-                false,
                 VolumeJson.readIdentity(body),
                 body.flag("Adopt"));
     }

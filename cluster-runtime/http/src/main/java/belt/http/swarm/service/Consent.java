@@ -1,5 +1,8 @@
 package belt.http.swarm.service;
 
+import belt.http.swarm.node.ClusterControl;
+import belt.model.preview.Background;
+import belt.model.preview.Proposal;
 import belt.http.server.Exchange;
 import belt.model.preview.Finding;
 import belt.spec.ApiError;
@@ -11,12 +14,17 @@ final class Consent {
 
     /// @return the warnings for the response
     /// @throws ApiError if a risk needs a consent that the request lacks
-    static List<String> require(Exchange exchange, List<Finding> findings) {
+    static List<String> require(Exchange exchange, ClusterControl control, Proposal.Step write) throws InterruptedException {
+        boolean reverts = write instanceof Proposal.Step.PutService put && put.write() == Proposal.Write.ROLLBACK;
+        List<Finding> findings =
+                control.risks(Proposal.of(List.of(write), reverts, Background.NONE)).stream()
+                        .filter(each -> each.kind() != Finding.Kind.METADATA)
+                        .toList();
         String accepted = exchange.header(Finding.HEADER);
         if (accepted != null) {
             List<String> risks = List.of(accepted.split(","));
             for (Finding each : findings) {
-                if (each.kind() != Finding.Kind.WARNING && !risks.contains(each.kind().risk())) {
+                if (each.isRisk() && !risks.contains(each.kind().risk())) {
                     throw new ApiError(
                             409,
                             "the risk %s %s: %s"

@@ -1,5 +1,13 @@
 package belt.http.swarm.service;
 
+import belt.model.preview.ConfirmedDeployment.Receipt;
+import belt.model.preview.ConfirmedDeployment;
+import belt.model.preview.Background;
+import belt.model.preview.Finding;
+import belt.model.preview.Preview;
+import belt.model.preview.Proposal;
+import java.util.function.BooleanSupplier;
+import belt.core.BeltException;
 import belt.core.Deadline;
 import belt.core.codec.MalformedException;
 import belt.core.codec.RecordCodec;
@@ -25,7 +33,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
-/// `/belt/v1/deployments` and `/belt/v1/waits`. Requests and reports are records in the form of {@link RecordCodec}.
+/// `/belt/v1/preview`, `/belt/v1/deployments` and `/belt/v1/waits`. Requests and reports are records in the form of {@link RecordCodec}.
 public final class DeploymentsApi {
     private static final String PATH = "/belt/v1/deployments";
 
@@ -39,7 +47,8 @@ public final class DeploymentsApi {
     }
 
     public void addTo(Router router) {
-        router.on(Permission.DEPLOY, "POST", PATH, gate.onLeader(DeploymentsApi::submit))
+        router.on(Permission.READ, "POST", "/belt/v1/preview", gate.onLeader(DeploymentsApi::preview))
+   .on(Permission.DEPLOY, "POST", PATH, gate.onLeader(DeploymentsApi::submit))
                 .on(Permission.READ, "GET", PATH + "/{id}", gate.onLeader(this::follow))
                 .on(
                         Permission.DEPLOY,
@@ -49,11 +58,37 @@ public final class DeploymentsApi {
                 .on(Permission.READ, "GET", "/belt/v1/waits", gate.onLeader(this::await));
     }
 
+    private static void preview(Exchange exchange, List<String> parts, LocalNode.Standing.Leading leading)
+            throws IOException, InterruptedException {
+        byte[] body = exchange.body(DeploymentRequest.MAX_BYTES);
+        Proposal proposal = decode(Proposal.class, () -> body);
+        exchange.mayBeSilent();
+        Preview preview;
+        try {
+            var admission = new ProposalAdmission(exchange, leading.store(), proposal);
+            preview = admission.addWarnings(leading.control().preview(admission.admit(), admission.mayDeploy()));
+        } catch (ApiError | BeltException.InvalidInput | BeltException.Conflict | BeltException.NotFound e) {
+            // Its submission will wait for its turn, and then have the client plan again.
+            if (proposal.steps().stream().noneMatch(step -> step instanceof Proposal.Step.Deploy(var stack, var basis, _) && leading.control().isOutdated(stack, basis))) {
+                throw e;
+            }
+            preview = leading.control().preview(proposal.withSteps(proposal.steps().stream().filter(step -> !(step instanceof Proposal.Step.Deploy)).toList()), false)
+   .withFindings(proposal.dryRun() ? List.of(Finding.warning("the plan was not checked, because another command is changing its stack")) : List.of());
+        }
+        respond(exchange, Preview.class, preview);
+    }
+
+    private static <T extends Record> void respond(Exchange exchange, Class<T> type, T value) {
+        String payload = Base64.getEncoder().encodeToString(RecordCodec.of(type).encode(value));
+        exchange.json(200, json -> json.object(o -> o.text("Payload", payload)));
+    }
+
     private static void submit(
             Exchange exchange, List<String> parts, LocalNode.Standing.Leading leading)
             throws IOException, InterruptedException {
         byte[] body = exchange.body(DeploymentRequest.MAX_BYTES);
-        DeploymentRequest request = decode(DeploymentRequest.class, () -> body);
+        ConfirmedDeployment confirmed = decode(ConfirmedDeployment.class, () -> body);
+ DeploymentRequest request = confirmed.request();
         if (Deployment.find(
                         new Deployment(
                                         request.stack().isEmpty() ? "none" : request.stack(),
@@ -64,26 +99,31 @@ public final class DeploymentsApi {
             throw ApiError.badRequest(
                     "invalid deployment '" + request.id() + "' of stack '" + request.stack() + "'");
         }
-        if (leading.store()
-                .read(view -> view.resource(DeploymentState.KIND, request.id()))
-                .isEmpty()) {
-            leading.control().submit(admit(exchange, leading, request));
-        }
-        exchange.empty(204);
+        exchange.mayBeSilent();
+        respond(exchange, Receipt.class, exists(leading, request.id()) ? Receipt.STORED : admit(exchange, leading, confirmed));
+    }
+
+    private static boolean exists(LocalNode.Standing.Leading leading, String id) {
+        return leading.store().read(view -> view.resource(DeploymentState.KIND, id)).isPresent();
     }
 
     /// The steps of an outdated plan may refer to what no longer exists. Its client should plan again, when its turn has come.
-    private static DeploymentRequest admit(
-            Exchange exchange, LocalNode.Standing.Leading leading, DeploymentRequest request) {
+    private static Receipt admit(Exchange exchange, LocalNode.Standing.Leading leading, ConfirmedDeployment confirmed) throws InterruptedException {
+        DeploymentRequest request = confirmed.request();
         var admission = new StepAdmission(exchange, leading.store(), request.stack());
+        // A repeated submission may find that the first one has been stored meanwhile, and has made its steps.
+        BooleanSupplier overtaken = () -> exists(leading, request.id()) || leading.control().isOutdated(request.stack(), request.basis());
         try {
-            return request.withSteps(request.steps().stream().map(admission::admit).toList());
-        } catch (ApiError e) {
-            if (leading.control().isOutdated(request)) {
-                return request.outdated();
+            Receipt receipt = leading.control().submit(confirmed.withRequest(request.withSteps(request.steps().stream().map(admission::admit).toList())));
+            if (receipt.isStored() || !overtaken.getAsBoolean()) {
+                return receipt;
             }
-            throw e;
+        } catch (ApiError | BeltException.InvalidInput | BeltException.Conflict | BeltException.NotFound e) {
+            if (!overtaken.getAsBoolean()) {
+                throw e;
+            }
         }
+        return leading.control().submit(new ConfirmedDeployment(request.outdated(), Background.NONE, List.of()));
     }
 
     private static void cancel(
@@ -99,7 +139,7 @@ public final class DeploymentsApi {
     private void follow(Exchange exchange, List<String> parts, LocalNode.Standing.Leading leading)
             throws IOException, InterruptedException {
         String id = parts.getFirst();
-        if (leading.store().read(view -> view.resource(DeploymentState.KIND, id)).isEmpty()) {
+        if (!exists(leading, id)) {
             throw ApiError.notFound("there is no operation " + DeploymentState.operation(id));
         }
         boolean untilApplied = exchange.query().strictFlag("applied");

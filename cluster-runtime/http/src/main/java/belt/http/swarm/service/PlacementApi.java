@@ -55,64 +55,7 @@ public final class PlacementApi {
                         "GET",
                         "/belt/v1/balance",
                         gate.onLeader(PlacementApi::balance))
-                .on(
-                        Permission.READ,
-                        "GET",
-                        "/belt/v1/task-budget",
-                        gate.onLeader((exchange, _, leading) -> budget(exchange, leading)))
-                .on(
-                        Permission.READ,
-                        "POST",
-                        "/belt/v1/preview",
-                        gate.onLeader(PlacementApi::preview))
                 .on("POST", "/belt/v1/services/{id}/move", gate.onLeader(PlacementApi::move));
-    }
-
-    private static void preview(
-            Exchange exchange, List<String> parts, LocalNode.Standing.Leading leading)
-            throws IOException, InterruptedException {
-        Proposal proposal;
-        try {
-            proposal =
-                    RecordCodec.of(Proposal.class)
-                            .decode(
-                                    Base64.getDecoder()
-                                            .decode(Requests.body(exchange).text("Payload")));
-        } catch (MalformedException | IllegalArgumentException e) {
-            throw ApiError.badRequest("invalid proposal: " + e.getMessage());
-        }
-        byte[] preview = RecordCodec.of(Preview.class).encode(leading.control().preview(proposal));
-        exchange.json(
-                200,
-                json ->
-                        json.object(o ->
-                                o.text("Payload", Base64.getEncoder().encodeToString(preview))));
-    }
-
-    private static void budget(Exchange exchange, LocalNode.Standing.Leading leading)
-            throws IOException {
-        List<ServiceSpec> specs =
-                leading.store().read(view -> view.services().stream().map(Service::spec).toList());
-        int nodes = leading.store().read(view -> view.nodes().size());
-        exchange.longJson(
-                200,
-                json ->
-                        json.object(o -> {
-                            o.number(
-                                    "Limit",
-                                    TaskBudget.limitOfHeap(Runtime.getRuntime().maxMemory()));
-                            o.number("Nodes", nodes);
-                            o.array("Services", specs, PlacementApi::demand);
-                        }));
-    }
-
-    private static void demand(JsonWriter json, ServiceSpec spec) {
-        TaskBudget.Demand demand = TaskBudget.Demand.of(spec);
-        json.object(o -> {
-            o.text("Name", spec.name());
-            o.number(demand.perNode() ? "TasksPerNode" : "Tasks", demand.tasks());
-            o.number("Weight", demand.weight());
-        });
     }
 
     private static void balance(

@@ -1,5 +1,8 @@
 package belt.http.swarm.service;
 
+import belt.model.preview.Proposal.Write;
+import belt.model.preview.Proposal.Step;
+import belt.model.preview.Finding;
 import belt.core.Secret;
 import belt.core.json.JsonObject;
 import belt.http.dto.OlderClient;
@@ -132,7 +135,7 @@ public final class ServicesApi {
         ServiceSpec sent = read(exchange, Requests.body(exchange));
         ServiceSpec spec = sent.name().isEmpty() ? sent.withName(names.next()) : sent;
         new ServiceAdmission(exchange, cluster.store()).checkSpec(spec, null);
-        var _ = Consent.require(exchange, cluster.control().risks(null, spec, false));
+        var _ = Consent.require(exchange, cluster.control(), new Step.PutService(spec, Write.CREATE));
         ServiceId id =
                 cluster.control().createService(spec.withRegistryAuth(registryAuth(exchange)));
         exchange.json(
@@ -178,11 +181,7 @@ public final class ServicesApi {
                 warnings.addAll(
                         Consent.require(
                                 exchange,
-                                cluster.control()
-                                        .risks(
-                                                service.spec(),
-                                                previous.restoredOver(service.spec()),
-                                                true)));
+                                cluster.control(), new Step.PutService(previous.restoredOver(service.spec()), Write.ROLLBACK)));
             }
             cluster.control().rollbackService(service.id(), version);
         } else {
@@ -194,7 +193,7 @@ public final class ServicesApi {
             admission.checkSpec(spec, service.spec());
             warnings.addAll(
                     Consent.require(
-                            exchange, cluster.control().risks(service.spec(), spec, false)));
+                            exchange, cluster.control(), new Step.PutService(spec, Write.UPDATE)));
 
             Secret sentAuth = registryAuth(exchange);
             Secret auth = sentAuth == null ? keptAuth(exchange, service) : sentAuth;
@@ -271,9 +270,13 @@ public final class ServicesApi {
         };
     }
 
-    private void remove(Exchange exchange, List<String> parts, LocalNode.Standing.Leading cluster) {
+    private void remove(Exchange exchange, List<String> parts, LocalNode.Standing.Leading cluster) throws InterruptedException {
         Service service = cluster.store().read(view -> Lookup.service(view, parts.getFirst()));
         ReservedObjects.checkService(exchange, cluster.store(), service.spec());
+        // Docker's clients remove a stack's services in any order, and their response has no place for a warning.
+        if (exchange.header(Finding.HEADER) != null) {
+            var _ = Consent.require(exchange, cluster.control(), new Step.RemoveService(service.spec().name()));
+        }
         cluster.control().removeService(service.id());
         exchange.empty(200);
     }

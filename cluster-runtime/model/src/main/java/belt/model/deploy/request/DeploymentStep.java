@@ -1,5 +1,6 @@
 package belt.model.deploy.request;
 
+import java.util.function.UnaryOperator;
 import belt.model.ClaimChange;
 import belt.model.FileSpec;
 import belt.model.NetworkSpec;
@@ -32,6 +33,15 @@ public sealed interface DeploymentStep {
             case CreateService(var spec) -> Optional.of(spec);
             case UpdateService(_, var spec) -> Optional.of(spec);
             default -> Optional.empty();
+        };
+    }
+
+    /// This step with another spec for the service that it creates or updates.
+    default DeploymentStep changeSpec(UnaryOperator<ServiceSpec> change) {
+        return switch (this) {
+            case CreateService(var spec) -> new CreateService(change.apply(spec));
+            case UpdateService(var id, var spec) -> new UpdateService(id, change.apply(spec));
+            default -> this;
         };
     }
 
@@ -118,4 +128,7 @@ public sealed interface DeploymentStep {
 
     /// Has no effect unless the stack has an adoption that is not committed.
     record UndoAdoption() implements DeploymentStep {}
+
+    /// Asks the leader for a node that suits all services of a new volume. It stores a {@link ReserveClaim} instead, if there is one.
+    record PlaceClaim(String volume) implements DeploymentStep {}
 }

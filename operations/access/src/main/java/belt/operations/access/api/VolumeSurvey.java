@@ -34,9 +34,6 @@ public record VolumeSurvey(Map<String, NodeVolumes> answers, List<NodeSummary> d
     /// Time for a node to reconnect after an election, before its last report may stand in for its answer.
     private static final Duration GRACE = Duration.ofSeconds(15);
 
-    /// The leader holds a request for longer than this only while a connected node has not answered.
-    private static final Duration HELD = Duration.ofSeconds(5);
-
     /// Asks until each node has answered, is down or has been removed. The leader omits a node that is reconnecting or slow. Of more than
     /// one batch of nodes, those that last reported an empty disk are not asked.
     ///
@@ -105,38 +102,6 @@ public record VolumeSurvey(Map<String, NodeVolumes> answers, List<NodeSummary> d
                             .filter(node -> ids.contains(node.id()))
                             .toList();
         }
-    }
-
-    /// The answers for a check that the nodes repeat themselves, by node id. A slow node gets as long as any node that the command can do
-    /// without, and a disconnected one is not waited for.
-    public static Map<String, NodeVolumes> bestEffort(ClusterClient manager, List<String> nodeIds) {
-        long number = newNumber();
-        return bestEffort(
-                nodeIds,
-                batch -> manager.volumes().survey(batch, number),
-                ApiWaits.prompt(manager.timeout()),
-                InstantSource.system());
-    }
-
-    static Map<String, NodeVolumes> bestEffort(
-            List<String> nodeIds,
-            Function<List<String>, Map<String, NodeVolumes>> request,
-            Duration limit,
-            InstantSource clock) {
-        var answers = new HashMap<String, NodeVolumes>();
-        Instant end = clock.instant().plus(limit);
-        for (List<String> batch :
-                nodeIds.stream().gather(Gatherers.windowFixed(BATCH_SIZE)).toList()) {
-            List<String> silent = batch;
-            boolean slow;
-            do {
-                Instant held = clock.instant().plus(HELD);
-                answers.putAll(request.apply(silent));
-                slow = clock.instant().isAfter(held);
-                silent = silent.stream().filter(id -> !answers.containsKey(id)).toList();
-            } while (!silent.isEmpty() && slow && clock.instant().isBefore(end));
-        }
-        return answers;
     }
 
     private static long newNumber() {

@@ -1,12 +1,13 @@
 package belt.operations.workspace.invocation;
 
+import belt.model.preview.Finding;
 import belt.operations.workspace.state.Access;
 import java.util.List;
 
 /// Questions about risks, and refusals that are known beforehand. A plan asks nothing: it says what its run will ask for, or
 /// why it will be refused.
 public final class Risks {
-    private static final int NAMED = 10;
+    
 
     private final Access access;
     private final Reporter out;
@@ -69,11 +70,6 @@ public final class Risks {
 
     /// `node1, node2 and 40 more`: the first ten.
     public static String named(List<String> names) {
-        return names.size() <= NAMED
-                ? String.join(", ", names)
-                : String.join(", ", names.subList(0, NAMED))
-                        + " and "
-                        + (names.size() - NAMED)
-                        + " more";
+        return Finding.named(names);
     }
 }

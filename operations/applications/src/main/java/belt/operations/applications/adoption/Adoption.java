@@ -1,5 +1,8 @@
 package belt.operations.applications.adoption;
 
+import java.util.stream.Stream;
+import belt.model.NodeId;
+import belt.model.deploy.request.DeploymentStep;
 import belt.model.AdoptionRequest;
 import belt.model.ComposeContainer;
 import belt.model.ServiceSpec;
@@ -7,7 +10,6 @@ import belt.model.image.ClusterImage;
 import belt.model.image.ImageName;
 import belt.operations.applications.project.ProjectPlan;
 import belt.operations.applications.stack.ImageStep;
-import belt.operations.applications.stack.RouteExposure;
 import belt.operations.applications.stack.ServiceStep;
 import belt.operations.applications.stack.StackPlan;
 import belt.operations.applications.stack.StackRun;
@@ -162,7 +164,9 @@ public record Adoption(
                             .formatted(project.node().hostname(), Risks.named(differences)),
                     Risk.CONFIG_CHANGE);
         }
-        RouteExposure.confirmEntrances(opened, risks);
+        if (!opened.isEmpty()) {
+            risks.acceptByName("this gives more clients access to " + Risks.named(opened), Risk.EXPOSE);
+        }
     }
 
     public String question() {
@@ -186,6 +190,15 @@ public record Adoption(
     @Override
     public List<String> stoppedContainers() {
         return project.containers().stream().map(ComposeContainer::name).toList();
+    }
+
+    @Override
+    public List<DeploymentStep> proposed() {
+        var node = new NodeId(project.node().id());
+        return Stream.concat(
+                        Stream.<DeploymentStep>of(new DeploymentStep.BeginAdoption(node, List.of(), claims)),
+                        claims.stream().map(volume -> new DeploymentStep.ReserveClaim(volume, node, /* adopt= */ true)))
+                .toList();
     }
 
     @Override

@@ -1,5 +1,10 @@
 package belt.operations.applications.deploy;
 
+import belt.operations.applications.stack.RollbackPlanner;
+import belt.operations.applications.stack.Predecessors;
+import belt.operations.workspace.invocation.Risks;
+import org.jspecify.annotations.Nullable;
+import belt.operations.applications.relocation.Forecast;
 import belt.client.ClusterClient;
 import belt.client.ServiceSummary;
 import belt.core.BeltException;
@@ -11,8 +16,6 @@ import belt.operations.applications.adoption.Adopter;
 import belt.operations.applications.adoption.Adoption;
 import belt.operations.applications.image.ImageBuilds;
 import belt.operations.applications.image.ServiceBuild;
-import belt.operations.applications.stack.MetadataAccess;
-import belt.operations.applications.stack.RouteExposure;
 import belt.operations.applications.stack.StackPlan;
 import belt.operations.applications.stack.StackRun;
 import belt.operations.applications.stack.StackSpec;
@@ -25,15 +28,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 
-/// Checks plans against the cluster. Only the resulting {@link Deployment} executes them, so no command can skip a check.
+/// Has the leader judge plans, and adds the checks that need this computer or the nodes' own APIs.
+/// Only the resulting {@link Deployment} executes them, so no command can skip a check.
 public final class Deployer {
     /// What the command does to the nodes before it deploys.
     ///
-    /// @param exist false for a new cluster
+    /// @param forecast has its changes of nodes; null for a new cluster
     /// @param change whether nodes join, start, are upgraded or get new engine settings; checks that depend on them are then postponed
-    /// @param joining the number of new nodes
-    public record Nodes(boolean exist, boolean change, long joining) {
-        public static final Nodes UNCHANGED = new Nodes(true, false, 0);
+    public record Nodes(@Nullable Forecast forecast, boolean change) {
+        public boolean exist() {
+            return forecast != null;
+        }
     }
 
     private final RecoveryCheck recovery;
@@ -41,6 +46,7 @@ public final class Deployer {
     private final DeploymentOperations leader;
     private final Reporter out;
     private final Access access;
+ private final Risks risks;
     private final ImageBuilds builds;
     private final Supplier<StackRun> runs;
     private final Supplier<Adopter> adopter;
@@ -49,8 +55,7 @@ public final class Deployer {
             RecoveryCheck recovery,
             DeploymentOperations leader,
             Reporter out,
-            Access access,
-            ImageBuilds builds,
+            Access access, Risks risks, ImageBuilds builds,
             Supplier<StackRun> runs,
             Supplier<Adopter> adopter) {
         this.adopter = adopter;
@@ -59,6 +64,7 @@ public final class Deployer {
         this.leader = leader;
         this.out = out;
         this.access = access;
+ this.risks = risks;
         this.builds = builds;
         this.runs = runs;
     }
@@ -70,18 +76,20 @@ public final class Deployer {
 
     /// For a plan that comes from no Compose file.
     public Deployment check(StackPlan plan) throws InterruptedException {
-        return check(plan, StackSpec.ofObjects(Map.of(), Map.of()));
+        return check(List.of(plan), Forecast.of(apis.recentManager()));
+    }
+
+    /// For plans that come from no Compose file.
+    ///
+    /// @param forecast has the command's changes of nodes
+    public Deployment check(List<StackPlan> plans, Forecast forecast) throws InterruptedException {
+        return check(plans, List.of(), List.of(), Map.of(), new Nodes(forecast, false));
     }
 
     public Deployment check(StackPlan plan, StackSpec stack) throws InterruptedException {
         Collection<ServiceSpec> defined = stack.services().values();
         recovery.check(defined);
-        return check(
-                List.of(plan),
-                defined,
-                stack.source().inactiveRoutes(),
-                stack.source().builds(),
-                Nodes.UNCHANGED);
+        return check(List.of(plan), defined, stack.source().inactiveRoutes(), stack.source().builds(), new Nodes(Forecast.of(apis.recentManager()), false));
     }
 
     /// Changes nothing.
@@ -100,71 +108,32 @@ public final class Deployer {
             throws InterruptedException {
         var all = new StackPlan("", plans.stream().flatMap(plan -> plan.steps().stream()).toList());
         Adoption.findIn(all).ifPresent(adoption -> adoption.requireWhole(all));
-        Supplier<List<ServiceSummary>> live = List::of;
-        if (nodes.exist()) {
-            ClusterClient manager = apis.recentManager();
-            live = manager.services()::list;
-            checkRole(manager, all);
-            manager.services().requireSupport(all.services().toList());
-            if (all.services().findAny().isPresent()) {
-                all.reserveTasks(manager.services().taskBudget().withAddedNodes(nodes.joining()));
-            }
-            all.checkWriters(manager, out, defined);
-            for (StackPlan plan : plans) {
-                new VolumeEdits(apis).check(plan);
-            }
-            if (!nodes.change()) {
-                if (all.changes()) {
-                    manager.deployments().requireSupport();
-                }
-                ResticCheck.require(manager, defined);
-                PortsInUse.check(manager, all);
-                builds.check(all.builds());
+        Forecast forecast = nodes.forecast();
+        var proposals = new Proposals(plans, defined, inactiveRoutes,
+                forecast == null ? Map.of() : Predecessors.of(apis.recentManager(), plans),
+                forecast == null ? null : forecast.asDryRun(!access.writes()));
+        var deployment = new Deployment(proposals, runs.get(), nodes, leader, adopter, new Consent(apis, out, risks), risks);
+        if (forecast == null) {
+            deployment.judge();
+            return deployment;
+        }
+        ClusterClient manager = apis.recentManager();
+        manager.services().requireSupport(all.services().toList());
+        if (!nodes.change() && all.changes()) {
+            manager.deployments().requireSupport();
+        }
+        deployment.judge();
+        for (StackPlan plan : plans) {
+            new VolumeEdits(apis).check(plan);
+            if (plan.isRollback()) {
+                RollbackPlanner.requireSameData(plan.stack(), deployment.relocation().reassignments());
             }
         }
-        boolean changes = all.services().findAny().isPresent() || !all.removed().isEmpty();
-        List<ServiceSummary> cluster =
-                changes || defined.stream().anyMatch(RouteExposure::hasProtectedRoute)
-                        ? live.get()
-                        : List.of();
-        List<String> openedRoutes = all.openedRoutes(defined, inactiveRoutes, () -> cluster);
-        Entrances entrances =
-                Entrances.of(
-                        cluster.stream().map(ServiceSummary::spec).toList(),
-                        all.services().toList(),
-                        all.removed());
-        entrances
-                .remaining(defined.stream().map(ServiceSpec::name).toList())
-                .forEach(out::warnOnce);
-        // A rollback asks for its own entrances.
-        var opened = new ArrayList<String>();
-        if (!all.isRollback()) {
-            entrances.opened().stream()
-                    .filter(each -> !openedRoutes.contains(each))
-                    .forEach(opened::add);
+        if (!nodes.change()) {
+            ResticCheck.require(manager, defined);
+            builds.check(all.builds());
         }
-        if (nodes.exist()) {
-            opened.addAll(
-                    MetadataAccess.opened(apis, all.services().toList(), all.createdNetworks()));
-        }
-        List<String> lost =
-                nodes.exist()
-                        ? LostVariables.find(
-                                apis.recentManager(), cluster, all.services().toList(), sources)
-                        : List.of();
-        return new Deployment(
-                plans, runs.get(), nodes, leader, adopter, openedRoutes, opened, lost);
-    }
-
-    /// Any role may preview a deployment, so a dry run only warns.
-    private void checkRole(ClusterClient manager, StackPlan plan) {
-        try {
-            RoleCheck.require(manager, plan);
-        } catch (BeltException.MissingCredentials e) {
-            if (access.writes()) {
-                throw e;
-            }
-            out.warnOnce("this will be refused: " + e.getMessage());
-        }
+        deployment.noteLostVariables(LostVariables.find(manager, all.services().toList(), sources));
+        return deployment;
     }
 }

@@ -1,5 +1,9 @@
 package belt.operations.applications.deploy;
 
+import belt.operations.applications.relocation.Relocation;
+import belt.model.preview.Proposal;
+import belt.model.preview.Finding;
+import belt.model.preview.ConfirmedDeployment;
 import belt.core.BeltException;
 import belt.model.deploy.Expectation;
 import belt.model.deploy.request.DeploymentRequest;
@@ -10,7 +14,6 @@ import belt.operations.applications.adoption.Adopter;
 import belt.operations.applications.adoption.Adoption;
 import belt.operations.applications.service.DeploymentProblem;
 import belt.operations.applications.stack.NetworkStep;
-import belt.operations.applications.stack.RouteExposure;
 import belt.operations.applications.stack.StackPlan;
 import belt.operations.applications.stack.StackRun;
 import belt.operations.workspace.invocation.Risk;
@@ -31,31 +34,43 @@ public final class Deployment {
     private final DeploymentOperations leader;
     private final Supplier<Adopter> adopter;
     private final Deployer.Nodes nodes;
-    private final List<String> openedRoutes;
-    private final List<String> openedEntrances;
-    private final List<String> lostVariables;
+    private final Proposals proposals;
+    private final Consent consent;
+    private final Risks risks;
+    private List<Proposal.Step> judged = List.of();
+    private Relocation relocation = Relocation.NONE;
 
-    /// @param openedRoutes the result of {@link StackPlan#openedRoutes}
-    /// @param openedEntrances the result of {@link Entrances#opened}
-    /// @param lostVariables the result of {@link LostVariables#find}
-    Deployment(
-            List<StackPlan> plans,
-            StackRun run,
-            Deployer.Nodes nodes,
-            DeploymentOperations leader,
-            Supplier<Adopter> adopter,
-            List<String> openedRoutes,
-            List<String> openedEntrances,
-            List<String> lostVariables) {
-        this.lostVariables = lostVariables;
-        this.openedEntrances = openedEntrances;
-        this.openedRoutes = openedRoutes;
+    /// The risks that the leader has named for the judged steps.
+    private List<Finding> findings = List.of();
+    private List<String> lostVariables = List.of();
+
+    Deployment(Proposals proposals, StackRun run, Deployer.Nodes nodes, DeploymentOperations leader, Supplier<Adopter> adopter, Consent consent, Risks risks) {
+        this.proposals = proposals;
+        this.consent = consent;
+        this.risks = risks;
         this.adopter = adopter;
-        this.plans = List.copyOf(plans);
+        this.plans = List.copyOf(proposals.plans());
         this.run = run;
         this.apis = leader.apis();
         this.leader = leader;
         this.nodes = nodes;
+    }
+
+    /// @throws BeltException if the leader would refuse a step
+    void judge() throws InterruptedException {
+        judged = proposals.steps(run);
+        relocation = proposals.preview(judged);
+        findings = consent.review(relocation.findings(), nodes.exist());
+    }
+
+    void noteLostVariables(List<String> losses) {
+        lostVariables = losses;
+    }
+
+    /// What the plans, and the command's changes of nodes, do to tasks and their data. This is part of a saved plan, and so does not depend
+    /// on {@link #prepare}.
+    public Relocation relocation() {
+        return relocation;
     }
 
     /// Verifies that the images are available and reports their volumes, before the operator confirms. Nodes may pull images, so a dry
@@ -67,44 +82,34 @@ public final class Deployment {
                     run.inspectExistingImages(plan);
                 }
             }
+            List<Proposal.Step> inspected = proposals.steps(run);
+            if (!inspected.equals(judged)) {
+                findings = consent.review(proposals.preview(inspected).findings(), true);
+            }
         }
     }
 
-    /// Whether {@link #confirmRisks} asks for the risk `expose`.
+    /// Whether {@link #confirmRisks} asks to expose something else than the ports that a rollback restores.
     public boolean opensRoutes() {
-        return !openedRoutes.isEmpty()
-                || !openedEntrances.isEmpty()
+        return has(Finding.Kind.MISSING_ROUTE)
+                || has(Finding.Kind.METADATA)
+                || (has(Finding.Kind.ENTRANCE) && plans.stream().noneMatch(StackPlan::isRollback))
                 || adoptions().anyMatch(each -> !each.opened().isEmpty());
+    }
+
+    private boolean has(Finding.Kind kind) {
+        return findings.stream().anyMatch(each -> each.kind() == kind);
     }
 
     private Stream<Adoption> adoptions() {
         return plans.stream().flatMap(plan -> Adoption.findIn(plan).stream());
     }
 
-    /// Asks for the risk `data-loss` if a service would see other data than before, and for `expose` if more clients could
-    /// reach a protected or private service. Call this after {@link #prepare}.
-    public void confirmRisks(Risks risks) throws InterruptedException {
+    /// Call this after {@link #prepare}.
+    public void confirmRisks() throws InterruptedException {
         adoptions().forEach(adoption -> adoption.confirmDifferences(risks));
         lostVariables.forEach(loss -> risks.acceptByName(loss, Risk.CONFIG_CHANGE));
-        confirmRoutes(risks);
-        plans.stream()
-                .flatMap(StackPlan::replacedNetworks)
-                .filter(NetworkStep.ReplaceNetwork::opens)
-                .forEach(each ->
-                        risks.acceptByName(
-                                "network "
-                                        + each.spec().name()
-                                        + " would no longer be internal or encrypted",
-                                Risk.EXPOSE));
-        if (nodes.exist()) {
-            run.confirmDataChanges(plans, change -> risks.acceptByName(change, Risk.DATA_LOSS));
-        }
-    }
-
-    /// The part of {@link #confirmRisks} that does not depend on {@link #prepare}.
-    public void confirmRoutes(Risks risks) {
-        RouteExposure.confirm(openedRoutes, risks);
-        RouteExposure.confirmEntrances(openedEntrances, risks);
+        consent.confirm(findings);
     }
 
     /// Submits a plan, and waits until its changes are made.
@@ -150,16 +155,11 @@ public final class Deployment {
         if (!plans.contains(plan)) {
             throw new BeltException.Bug("the plan of stack " + plan.stack() + " was not checked");
         }
-        if (!openedRoutes.isEmpty()) {
+        if (has(Finding.Kind.MISSING_ROUTE)) {
             run.keepProtectedServices();
         }
         Optional<Adoption> adoption = Adoption.findIn(plan);
-        if (!nodes.exist() || nodes.change()) {
-            if (adoption.isEmpty()) {
-                adopter.get().requireNothingToAdopt(plan);
-            }
-            PortsInUse.check(apis.recentManager(), plan);
-        }
+        if ((!nodes.exist() || nodes.change()) && adoption.isEmpty()) { adopter.get().requireNothingToAdopt(plan); }
         Optional<Adopter.Prepared> adopted;
         try {
             StackPlan whole = plan.reassigning(reassignments);
@@ -177,7 +177,13 @@ public final class Deployment {
         if (request.steps().isEmpty()) {
             return Optional.empty();
         }
-        Submission submission = leader.submit(request);
+        // Builds and time have passed, so the leader may find more than it did in the preview.
+        ConfirmedDeployment.Receipt receipt;
+        do {
+            receipt = leader.submit(new ConfirmedDeployment(request, proposals.backgroundOf(plan), consent.subjects()));
+            consent.confirm(receipt.findings());
+        } while (!receipt.isStored());
+        var submission = new Submission(request, leader);
         adopted.ifPresent(each -> submission.whenApplied(() -> adopter.get().complete(each)));
         return Optional.of(submission);
     }

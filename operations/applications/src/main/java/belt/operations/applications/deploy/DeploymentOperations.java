@@ -1,5 +1,8 @@
 package belt.operations.applications.deploy;
 
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicReference;
+import belt.model.preview.ConfirmedDeployment;
 import belt.client.ClientProblem;
 import belt.core.BeltException;
 import belt.core.CoreProblem;
@@ -25,15 +28,13 @@ public record DeploymentOperations(
         Apis apis, Polling polling, Convergence convergence, Reporter out)
         implements LeaderOperations {
     /// A submission whose response is lost is repeated.
-    Submission submit(DeploymentRequest request) throws InterruptedException {
-        polling.require(
-                "the leader has stored the deployment",
-                CoreProblem.DEADLINE,
-                () -> {
-                    apis.recentManager().deployments().submit(request);
-                    return true;
-                });
-        return new Submission(request, this);
+    ConfirmedDeployment.Receipt submit(ConfirmedDeployment deployment) throws InterruptedException {
+        var receipt = new AtomicReference<>(ConfirmedDeployment.Receipt.STORED);
+        polling.require("the leader has stored the deployment", CoreProblem.DEADLINE, () -> {
+            receipt.set(apis.recentManager().deployments().submit(deployment));
+            return true;
+        });
+        return Objects.requireNonNull(receipt.get());
     }
 
     @Override

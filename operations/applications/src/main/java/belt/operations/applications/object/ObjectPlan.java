@@ -62,17 +62,14 @@ public record ObjectPlan(
         return new ObjectPlan(stack, nodes, changes);
     }
 
-    /// What new constraints, labels and availabilities do to tasks and their data.
-    public Relocation relocation(ClusterClient client) {
-        if (nodes.isEmpty()) {
-            return stack.relocation(client);
-        }
-        Forecast forecast = stack.applyTo(Forecast.of(client));
+    /// A forecast with the new labels and availabilities.
+    public Forecast forecast(ClusterClient client) {
+        Forecast forecast = Forecast.of(client);
         nodes.forEach((name, wanted) -> {
             NodeSummary node = client.nodes().require(name);
             forecast.change(node, wanted.applyTo(node.spec()));
         });
-        return forecast.result();
+        return forecast;
     }
 
     public List<PlannedChange> planned() {

@@ -17,7 +17,6 @@ import belt.operations.applications.stack.LiveStack;
 import belt.operations.applications.stack.NetworkStep;
 import belt.operations.applications.stack.Ownership;
 import belt.operations.applications.stack.ReleaseStep;
-import belt.operations.applications.stack.RouteExposure;
 import belt.operations.applications.stack.ServiceStep;
 import belt.operations.applications.stack.StackPlan;
 import belt.operations.applications.stack.StackPlanner;
@@ -109,7 +108,7 @@ public record ProjectPlan(
         steps.addAll(
                 position,
                 removed.stream()
-                        .sorted(RouteExposure.removalOrder())
+                        .sorted(StackPlan.REMOVAL_ORDER)
                         .map(each -> new ServiceStep.RemoveService(each.id(), each.name()))
                         .toList());
         return new ProjectPlan(spec, live, new StackPlan(spec.name(), steps), orphans);

@@ -102,7 +102,6 @@ public record ClaimReassigner(Apis apis, Reporter out, Convergence convergence) 
                                                 claim.volume(),
                                                 claim.version(),
                                                 new NodeId(target.id()),
-                                                false,
                                                 null,
                                                 true))
                                 .toList());

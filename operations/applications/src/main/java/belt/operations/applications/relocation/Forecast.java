@@ -1,5 +1,7 @@
 package belt.operations.applications.relocation;
 
+import java.util.stream.Stream;
+import belt.model.preview.Background;
 import belt.client.ClientProblem;
 import belt.client.ClusterClient;
 import belt.client.NodeSummary;
@@ -24,7 +26,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 
-/// Describes a change to the leader, which plays it through to find the data that stays behind and the tasks that have no other place.
+/// Describes a change to the leader, which plays it through to find its refusals and risks, the data that stays behind, and the tasks
+/// that have no other place.
 /// Changes nothing. Not thread-safe.
 ///
 /// ```java
@@ -38,6 +41,9 @@ public final class Forecast {
     private boolean movesVolumes;
     private boolean reassignsClaims;
     private Proposal.Intent intent = Proposal.Intent.PLACEMENT;
+    private Background background = Background.NONE;
+    private boolean dryRun;
+    private boolean provisional;
 
     private Forecast(ClusterClient client) {
         this.client = client;
@@ -122,21 +128,32 @@ public final class Forecast {
         return this;
     }
 
-    public Forecast judging(Proposal.Intent other) {
+    /// The steps for services are judged as their requests would be.
+    public Forecast judging(Proposal.Intent other, Background known) {
         intent = other;
+        background = known;
         return this;
     }
 
-    public Forecast releaseClaim(String volume) {
-        return add(new Step.ReleaseClaim(volume));
+    /// See {@link Proposal#dryRun}.
+    public Forecast asDryRun(boolean dry) {
+        dryRun = dry;
+        return this;
     }
 
-    /// A service is created. Unless it is judged, it can only conflict with the claims of its volumes.
+    /// See {@link Proposal#provisional}.
+    public Forecast provisional(boolean changes) {
+        provisional = changes;
+        return this;
+    }
+
+    public Forecast moveVolume(String volume, NodeSummary target) {
+        return add(new Step.MoveVolume(volume, new NodeId(target.id())));
+    }
+
+    /// A service is created.
     public Forecast addService(ServiceSpec spec) {
-        boolean judged = intent != Proposal.Intent.PLACEMENT;
-        return judged || new ServiceVolumes(spec).keepsData() || HostGroups.appliesTo(spec)
-                ? put(spec, judged ? Proposal.Write.CREATE : Proposal.Write.UPDATE)
-                : this;
+        return put(spec, Proposal.Write.CREATE);
     }
 
     /// The service of this name gets another spec.
@@ -176,13 +193,27 @@ public final class Forecast {
 
     /// @throws BeltException.Refused if the managers have to be upgraded first
     public Relocation result() {
-        return findResult()
-                .orElseThrow(() ->
-                        new BeltException.Refused(
-                                        ClientProblem.NOT_UNDERSTOOD,
-                                        "the managers' beltd is too old to check this change")
-                                .withDetail("nothing was changed; upgrade the cluster first")
-                                .withRemedy("belt upgrade"));
+        return findResult().orElseThrow(Forecast::tooOld);
+    }
+
+    /// The result if deployments follow the changes so far, which stay as they are.
+    ///
+    /// @throws BeltException.Refused as {@link #result}, unless nothing changes
+    public Relocation deploying(List<Step> deployments, boolean reverts, Background known) {
+        boolean changes = mayEvict() || !deployments.isEmpty();
+        if (!changes && known.unchanged().isEmpty()) {
+            return Relocation.NONE;
+        }
+        Optional<Relocation> result = ask(new Proposal(
+                Stream.concat(steps.stream(), deployments.stream()).toList(), movesVolumes, reassignsClaims && changes,
+                reverts ? Proposal.Intent.REVERT : Proposal.Intent.CHANGE, known, dryRun, provisional));
+        return changes ? result.orElseThrow(Forecast::tooOld) : result.orElse(Relocation.NONE);
+    }
+
+    private static BeltException tooOld() {
+        return new BeltException.Refused(ClientProblem.NOT_UNDERSTOOD, "the managers' beltd is too old to check this change")
+                .withDetail("nothing was changed; upgrade the cluster first")
+                .withRemedy("belt upgrade");
     }
 
     /// For changes of nodes that an upgrade or a repair needs: managers that have yet to be upgraded leave the result in doubt.
@@ -202,10 +233,12 @@ public final class Forecast {
     }
 
     private Optional<Relocation> findResult() {
-        return mayEvict() || intent != Proposal.Intent.PLACEMENT
-                ? client.services()
-                        .preview(new Proposal(steps, movesVolumes, reassignsClaims, intent))
-                        .map(preview -> new Relocation(preview, ""))
+        return mayEvict() || (intent != Proposal.Intent.PLACEMENT && !steps.isEmpty())
+                ? ask(new Proposal(steps, movesVolumes, reassignsClaims, intent, background, dryRun, provisional))
                 : Optional.of(Relocation.NONE);
+    }
+
+    private Optional<Relocation> ask(Proposal proposal) {
+        return client.services().preview(proposal).map(preview -> new Relocation(preview, ""));
     }
 }

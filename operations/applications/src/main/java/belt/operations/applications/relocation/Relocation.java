@@ -1,5 +1,6 @@
 package belt.operations.applications.relocation;
 
+import belt.model.preview.Finding;
 import belt.core.BeltException;
 import belt.core.NaturalOrder;
 import belt.model.placement.LocalMount;
@@ -29,7 +30,9 @@ public record Relocation(Preview preview, String doubt) {
     /// No task is concerned.
     public static final Relocation NONE = new Relocation(Preview.NONE, "");
 
-    public List<Data> data() {
+    public List<Finding> findings() { return preview.findings(); }
+
+ public List<Data> data() {
         return preview.data();
     }
 

@@ -88,15 +88,6 @@ final class TaskPlaces {
                 .collect(Collectors.groupingBy(PlacedTask::serviceId, Collectors.counting()));
     }
 
-    /// The live task in a service's lowest slot.
-    Optional<PlacedTask> findFirst(String service) {
-        read("service", List.of(service));
-        return byNode.keySet().stream()
-                .flatMap(node ->
-                        select(node, key -> key.live() && key.serviceId().equals(service)).stream())
-                .min(Comparator.comparingLong(PlacedTask::slot));
-    }
-
     /// Those that may have written something there, also if they have ended.
     List<PlacedTask> started(String node) {
         return select(node, key -> key.nodeId().equals(node) && key.state() != TaskState.REJECTED);

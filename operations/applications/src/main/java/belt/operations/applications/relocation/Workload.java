@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// A copy of the cluster's services and tasks, for the autoscaler's {@link Room} and for {@link GroupNodes}.
+/// A copy of the cluster's services and tasks, for the autoscaler's {@link Room}.
 /// Only reads the cluster. Not thread-safe.
 final class Workload {
     private final ClusterClient client;
@@ -75,14 +75,6 @@ final class Workload {
                 .forEach((id, count) ->
                         find(id).ifPresent(each -> capacity.reserve(each.demand(), count)));
         return capacity;
-    }
-
-    HostGroup.Host host(PlannedNode node, boolean available) {
-        return new HostGroup.Host(
-                node.key(),
-                node.candidate().withAvailable(available),
-                () -> capacity(node),
-                tasks.live(node.key()).size());
     }
 
     /// The first filter that a node fails regardless of its tasks.

@@ -1,5 +1,9 @@
 package belt.operations.applications.stack;
 
+import belt.model.ProjectMount;
+import belt.operations.applications.relocation.PlannedNode;
+import belt.client.ClusterClient;
+import java.util.List;
 import belt.client.ClaimSummary;
 import belt.client.NodeSummary;
 import belt.model.NodeId;
@@ -21,18 +25,32 @@ public sealed interface ClaimStep extends StackStep {
             return PlannedChange.create("claim", volume, effect);
         }
 
+        /// The scheduler could pick a node that suits only the first of the services.
+        @Override
+        public List<DeploymentStep> proposed() {
+            return group.dependsOnOrder() && !ServiceVolumes.isPerSlot(volume)
+                    ? List.of(new DeploymentStep.PlaceClaim(volume))
+                    : List.of();
+        }
+
+        /// The leader finds existing volumes, but not the node whose path the services already use.
         @Override
         public void execute(StackRun run) throws InterruptedException {
-            Optional<NodeSummary> shared = Optional.empty();
-            for (ServiceVolumes service : group.services()) {
-                shared = shared.isPresent() ? shared : run.findFirstNode(service.spec());
+            if (ProjectMount.isNodePath(volume)) {
+                ClusterClient manager = run.manager();
+                VolumeState state = VolumeState.read(manager, manager.services().list(), group.services().stream().map(ServiceVolumes::spec).toList());
+                if (!state.holders(volume).isEmpty()) {
+                    findHolder(state).ifPresent(node -> run.send(new DeploymentStep.ReserveClaim(volume, new NodeId(node.key()), false)));
+                    return;
+                }
             }
-            run.reservations()
-                    .add(run.manager(), this, shared)
-                    .ifPresent(node ->
-                            run.send(
-                                    new DeploymentStep.ReserveClaim(
-                                            volume, new NodeId(node.id()), false)));
+            proposed().forEach(run::send);
+        }
+
+        private Optional<PlannedNode> findHolder(VolumeState state) {
+            return state.isClaimed(volume) || state.services().stream().anyMatch(each -> each.mounts(volume))
+                    ? Optional.empty()
+                    : group.volumes().stream().flatMap(each -> state.holders(each).stream()).findFirst();
         }
     }
 
@@ -49,13 +67,8 @@ public sealed interface ClaimStep extends StackStep {
         }
 
         @Override
-        public void execute(StackRun run) throws InterruptedException {
-            run.send(new DeploymentStep.ReleaseClaim(claim.volume()));
-        }
-
-        @Override
-        public void applyTo(Forecast forecast) {
-            forecast.releaseClaim(claim.volume());
+        public List<DeploymentStep> proposed() {
+ return List.of(new DeploymentStep.ReleaseClaim(claim.volume()));
         }
     }
 
@@ -90,8 +103,5 @@ public sealed interface ClaimStep extends StackStep {
                             + volume
                             + " is claimed and does not allow overlap");
         }
-
-        @Override
-        public void execute(StackRun run) {}
     }
 }

@@ -30,7 +30,7 @@ final class DeployOrder {
         this.guards =
                 steps.values().stream()
                         .flatMap(step -> step.deployed().stream())
-                        .filter(RouteExposure::hasProtectedRoute)
+                        .filter(RouteComparison::hasProtectedRoute)
                         .toList();
     }
 

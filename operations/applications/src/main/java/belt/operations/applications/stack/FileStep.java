@@ -1,5 +1,6 @@
 package belt.operations.applications.stack;
 
+import java.util.List;
 import belt.client.SharedFile;
 import belt.model.FileSpec;
 import belt.model.deploy.request.DeploymentStep;
@@ -18,8 +19,8 @@ public sealed interface FileStep extends StackStep {
         }
 
         @Override
-        public void execute(StackRun run) throws InterruptedException {
-            run.send(new DeploymentStep.CreateFile(spec));
+        public List<DeploymentStep> proposed() {
+ return List.of(new DeploymentStep.CreateFile(spec));
         }
 
         @Override
@@ -35,8 +36,8 @@ public sealed interface FileStep extends StackStep {
         }
 
         @Override
-        public void execute(StackRun run) throws InterruptedException {
-            run.send(new DeploymentStep.RelabelFile(file.id(), labels));
+        public List<DeploymentStep> proposed() {
+ return List.of(new DeploymentStep.RelabelFile(file.id(), labels));
         }
 
         @Override
@@ -52,8 +53,8 @@ public sealed interface FileStep extends StackStep {
         }
 
         @Override
-        public void execute(StackRun run) throws InterruptedException {
-            run.send(new DeploymentStep.RemoveFile(file.id()));
+        public List<DeploymentStep> proposed() {
+ return List.of(new DeploymentStep.RemoveFile(file.id()));
         }
     }
 }

@@ -23,8 +23,8 @@ public sealed interface NetworkStep extends StackStep {
         }
 
         @Override
-        public void execute(StackRun run) throws InterruptedException {
-            run.send(new DeploymentStep.CreateNetwork(spec));
+        public List<DeploymentStep> proposed() {
+ return List.of(new DeploymentStep.CreateNetwork(spec));
         }
 
         @Override
@@ -75,21 +75,19 @@ public sealed interface NetworkStep extends StackStep {
                             .toList());
         }
 
-        /// Whether the network stops being internal or encrypted.
-        public boolean opens() {
-            NetworkSpec old = before.spec();
-            return (old.internal() && !spec.internal()) || (old.encrypted() && !spec.encrypted());
+        @Override
+        public List<DeploymentStep> proposed() {
+            return List.of(among(List.of()));
         }
 
         @Override
         public void execute(StackRun run) throws InterruptedException {
-            run.send(
-                    new DeploymentStep.ReplaceNetwork(
-                            before.id(),
-                            before.requestedSpec(),
-                            InterimNetworks.specFor(this, run.manager().networks().list()),
-                            spec,
-                            users.stream().map(DeploymentStep.ReplaceNetwork.Group::new).toList()));
+            run.send(among(run.manager().networks().list()));
+        }
+
+        private DeploymentStep among(List<NetworkSummary> networks) {
+            return new DeploymentStep.ReplaceNetwork(before.id(), before.requestedSpec(), InterimNetworks.specFor(this, networks), spec,
+                    users.stream().map(DeploymentStep.ReplaceNetwork.Group::new).toList());
         }
 
         @Override
@@ -105,8 +103,8 @@ public sealed interface NetworkStep extends StackStep {
         }
 
         @Override
-        public void execute(StackRun run) throws InterruptedException {
-            run.send(new DeploymentStep.RemoveNetwork(id));
+        public List<DeploymentStep> proposed() {
+ return List.of(new DeploymentStep.RemoveNetwork(id));
         }
     }
 }

@@ -155,18 +155,13 @@ public sealed interface ReleaseStep extends StackStep {
         }
 
         @Override
-        public void execute(StackRun run) throws InterruptedException {
-            creation.execute(run);
-        }
+public List<DeploymentStep> proposed() { return creation.proposed(); }
+
+@Override public void execute(StackRun run) throws InterruptedException { creation.execute(run); }
 
         @Override
         public Optional<ServiceSpec> deployed() {
             return creation.deployed();
-        }
-
-        @Override
-        public void applyTo(Forecast forecast) {
-            creation.applyTo(forecast);
         }
     }
 }

@@ -75,23 +75,6 @@ public final class RollbackChecks {
                         restored -> secrets.confirm(current.get(restored.name()), restored, risks));
     }
 
-    /// @param opened the ports that become public
-    public static void checkPorts(List<String> opened, BiConsumer<String, Risk> risks) {
-        if (!opened.isEmpty()) {
-            risks.accept(
-                    "the rollback makes " + Risks.named(opened) + " public again", Risk.EXPOSE);
-        }
-    }
-
-    /// @param opened the result of {@link Entrances#reopened}
-    public static void checkRoutes(List<String> opened, BiConsumer<String, Risk> risks) {
-        if (!opened.isEmpty()) {
-            risks.accept(
-                    "the rollback can give more clients access to " + Risks.named(opened),
-                    Risk.EXPOSE);
-        }
-    }
-
     /// Finds a cluster image that the specs need and that no node has.
     static Optional<String> findMissingImage(ClusterClient manager, Stream<ServiceSpec> specs) {
         List<String> images =

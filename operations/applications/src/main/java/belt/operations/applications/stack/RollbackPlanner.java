@@ -37,15 +37,12 @@ import java.util.stream.Stream;
 public final class RollbackPlanner {
     /// @param restored the objects that the plan restores
     /// @param deployment the id of the deployment that it reverts
-    /// @param openedPorts the ports of existing services that become public, such as `6379:6379/tcp of shop_redis`
-    /// @param openedRoutes the hosts and paths that lose protection
     /// @param failed the services that did not keep running in the restored release either
     public record Rollback(
             StackSpec restored,
             StackPlan plan,
             String deployment,
-            List<String> openedPorts,
-            List<String> openedRoutes,
+            
             List<String> failed) {}
 
     private final ClusterClient manager;
@@ -116,31 +113,17 @@ public final class RollbackPlanner {
         var plan = new StackPlan(stack, steps);
         requireImages(plan);
 
-        Relocation relocation = plan.relocation(manager);
-        if (!relocation.reassignments().isEmpty()) {
-            Preview.Reassignment move = relocation.reassignments().getFirst();
-            String volume = move.volumes().getFirst();
-            throw cannotRestore(
-                            "its services ran on %s, but volume %s is on %s"
-                                    .formatted(move.to(), volume, move.from()))
-                    .withRemedy("belt volume move " + volume + " " + move.to());
-        }
-        return new Rollback(
-                wanted,
-                plan,
-                release.replacedBy(),
-                wanted.services().values().stream().flatMap(this::openedPorts).toList(),
-                Entrances.of(
-                                live.services().stream().map(ServiceSummary::spec).toList(),
-                                plan.services().toList(),
-                                plan.removed())
-                        .reopened(),
-                release.failed());
+        return new Rollback(wanted, plan, release.replacedBy(), release.failed());
     }
 
-    private Stream<String> openedPorts(ServiceSpec restored) {
-        return live.service(restored.name()).stream()
-                .flatMap(current -> Entrances.publicAgain(current.spec(), restored));
+    /// @throws BeltException.Refused if a rollback would take services away from their data
+    public static void requireSameData(String stack, List<Preview.Reassignment> reassignments) {
+        if (!reassignments.isEmpty()) {
+            Preview.Reassignment move = reassignments.getFirst();
+            String volume = move.volumes().getFirst();
+            throw cannotRestore(stack, "its services ran on %s, but volume %s is on %s".formatted(move.to(), volume, move.from()))
+                    .withRemedy("belt volume move " + volume + " " + move.to());
+        }
     }
 
     /// The step for a service that is not simply compared with the release.
@@ -362,6 +345,10 @@ public final class RollbackPlanner {
     }
 
     private BeltException cannotRestore(String reason) {
+        return cannotRestore(stack, reason);
+    }
+
+    private static BeltException cannotRestore(String stack, String reason) {
         return new BeltException.Refused(
                 StackProblem.CANNOT_RESTORE,
                 "cannot restore the previous release of stack " + stack + ": " + reason);

@@ -55,26 +55,18 @@ public sealed interface ServiceStep extends StackStep {
         }
 
         @Override
-        public void execute(StackRun run) throws InterruptedException {
-            ServiceSpec placed =
-                    run.findFirstNode(spec)
-                            .map(node ->
-                                    spec.withSettings(spec.settings().withFirstNode(node.id())))
-                            .orElse(spec);
+public List<DeploymentStep> proposed() { return List.of(new DeploymentStep.CreateService(spec)); }
+
+@Override public void execute(StackRun run) throws InterruptedException {
             run.send(
                     new DeploymentStep.CreateService(
-                            run.withLogin(run.complete(placed, ""), spec)));
+                            run.withLogin(run.complete(spec, ""), spec)));
             run.noteCreated(spec);
         }
 
         @Override
         public Optional<ServiceSpec> deployed() {
             return Optional.of(spec);
-        }
-
-        @Override
-        public void applyTo(Forecast forecast) {
-            forecast.addService(spec);
         }
     }
 
@@ -87,8 +79,8 @@ public sealed interface ServiceStep extends StackStep {
         }
 
         @Override
-        public void execute(StackRun run) throws InterruptedException {
-            run.send(new DeploymentStep.ReleasePorts(new ServiceId(id), ports));
+        public List<DeploymentStep> proposed() {
+ return List.of(new DeploymentStep.ReleasePorts(new ServiceId(id), ports));
         }
     }
 
@@ -120,10 +112,9 @@ public sealed interface ServiceStep extends StackStep {
         }
 
         @Override
-        public void execute(StackRun run) throws InterruptedException {
-            if (HostGroups.mayFormGroup(spec)) {
-                var _ = run.findFirstNode(spec); // warns if data keeps its group apart
-            }
+public List<DeploymentStep> proposed() { return List.of(new DeploymentStep.UpdateService(new ServiceId(id), spec)); }
+
+@Override public void execute(StackRun run) throws InterruptedException {
             run.keepGuardsOf(spec);
             ServiceSpec live = run.live(id);
             BackupSpecs.findPasswordWarning(live, spec).ifPresent(run.out()::warnOnce);
@@ -137,11 +128,6 @@ public sealed interface ServiceStep extends StackStep {
         @Override
         public Optional<ServiceSpec> deployed() {
             return Optional.of(spec);
-        }
-
-        @Override
-        public void applyTo(Forecast forecast) {
-            forecast.changeService(spec);
         }
     }
 
@@ -182,8 +168,8 @@ public sealed interface ServiceStep extends StackStep {
         }
 
         @Override
-        public void execute(StackRun run) throws InterruptedException {
-            run.send(new DeploymentStep.RerunJob(new ServiceId(job.id())));
+        public List<DeploymentStep> proposed() {
+ return List.of(new DeploymentStep.RerunJob(new ServiceId(job.id())));
         }
     }
 
@@ -210,13 +196,8 @@ public sealed interface ServiceStep extends StackStep {
         }
 
         @Override
-        public void execute(StackRun run) throws InterruptedException {
-            run.send(new DeploymentStep.RemoveService(new ServiceId(id)));
-        }
-
-        @Override
-        public void applyTo(Forecast forecast) {
-            forecast.removeService(name);
+        public List<DeploymentStep> proposed() {
+ return List.of(new DeploymentStep.RemoveService(new ServiceId(id)));
         }
     }
 }

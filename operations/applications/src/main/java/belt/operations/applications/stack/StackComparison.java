@@ -1,5 +1,6 @@
 package belt.operations.applications.stack;
 
+import belt.model.exposure.RouteComparison;
 import belt.client.ServiceSummary;
 import belt.client.SharedFile;
 import belt.model.Dialect.Rule;
@@ -26,7 +27,7 @@ record StackComparison(StackSpec wanted, LiveStack live, StackPlan.Leftovers lef
         live.labelled(wanted::has).services().stream()
                 .filter(service -> !wanted.services().containsKey(service.name()))
                 .sorted(Comparator.comparing(service -> wanted.isPartial() ? service.name() : ""))
-                .sorted(RouteExposure.removalOrder())
+                .sorted(StackPlan.REMOVAL_ORDER)
                 .map(this::leftover)
                 .forEach(steps::add);
         var comparison = new NetworkComparison(wanted, live);
@@ -146,7 +147,7 @@ record StackComparison(StackSpec wanted, LiveStack live, StackPlan.Leftovers lef
     /// Whether the files give a host and path to a service with a protected route, which {@link DeployOrder} moves forward.
     private boolean isProtected(String place) {
         return wanted.services().values().stream()
-                .filter(RouteExposure::hasProtectedRoute)
+                .filter(RouteComparison::hasProtectedRoute)
                 .anyMatch(spec -> StackRoutes.places(spec).contains(place));
     }
 

@@ -1,5 +1,8 @@
 package belt.operations.applications.stack;
 
+import belt.model.exposure.RouteComparison;
+import belt.model.deploy.request.DeploymentRequest;
+import java.util.Comparator;
 import belt.client.ClusterClient;
 import belt.client.ServiceSummary;
 import belt.core.BeltException;
@@ -16,8 +19,6 @@ import belt.operations.applications.image.ServiceBuild;
 import belt.operations.applications.relocation.Forecast;
 import belt.operations.applications.relocation.Relocation;
 import belt.operations.applications.service.Dependency;
-import belt.operations.applications.service.ForeignWriters;
-import belt.operations.applications.service.TaskLimit;
 import belt.operations.workspace.invocation.Reporter;
 import belt.operations.workspace.plan.Plan;
 import belt.operations.workspace.plan.PlannedChange;
@@ -38,6 +39,9 @@ import java.util.stream.Stream;
 /// @param stack its name
 /// @param steps in the order of execution
 public record StackPlan(String stack, List<StackStep> steps) implements Plan<StackRun> {
+    /// Orders services so that a protected route outlasts the routes that would receive its requests.
+    public static final Comparator<ServiceSummary> REMOVAL_ORDER = Comparator.comparing(ServiceSummary::spec, RouteComparison.REMOVAL_ORDER);
+
     /// What becomes of a stack's objects that the files no longer name.
     public enum Leftovers {
         /// They stay and are shown.
@@ -82,7 +86,7 @@ public record StackPlan(String stack, List<StackStep> steps) implements Plan<Sta
     public static StackPlan removal(String stack, LiveStack own, List<ReleaseStep> releases) {
         var steps = new ArrayList<StackStep>(releases);
         own.services().stream()
-                .sorted(RouteExposure.removalOrder())
+                .sorted(REMOVAL_ORDER)
                 .forEach(each -> steps.add(new ServiceStep.RemoveService(each.id(), each.name())));
         own.files().forEach(each -> steps.add(new FileStep.RemoveFile(each)));
         own.networks()
@@ -109,8 +113,7 @@ public record StackPlan(String stack, List<StackStep> steps) implements Plan<Sta
     @Override
     public void execute(StackRun run) throws InterruptedException {
         run.begin(this);
-        // Nodes and containers may have changed since the plan was checked.
-        checkWriters(run.manager(), run.out(), List.of());
+        
         for (StackStep step : steps) {
             run.checkStop();
             step.execute(run);
@@ -168,62 +171,31 @@ public record StackPlan(String stack, List<StackStep> steps) implements Plan<Sta
                 .toList();
     }
 
-    /// Warns about containers outside the stack that write to its claimed volumes.
-    ///
-    /// @param defined the stack's services, including the unchanged ones
-    /// @throws BeltException.Refused if a step would start a task beside such a container
-    public void checkWriters(ClusterClient manager, Reporter out, Collection<ServiceSpec> defined) {
-        var stopped = new HashSet<>(removed());
-        steps.forEach(step -> stopped.addAll(step.stoppedContainers()));
-        new ForeignWriters(manager, out).check(services().toList(), defined, stopped);
-    }
-
-    /// The protected addresses that a less protected route serves during or after the steps.
-    ///
-    /// @param defined the stack's services, including the unchanged ones
-    /// @param expected further routes that belong with these services, but may be missing from the cluster
-    /// @param live reads the cluster's services
-    public List<String> openedRoutes(
-            Collection<ServiceSpec> defined,
-            List<Route> expected,
-            Supplier<List<ServiceSummary>> live) {
-        if (services().findAny().isEmpty() && removed().isEmpty()) {
-            return List.of();
-        }
-        return RouteExposure.openedBy(
-                this, defined, expected, live.get().stream().map(ServiceSummary::spec).toList());
-    }
-
     public Stream<NetworkStep.ReplaceNetwork> replacedNetworks() {
         return steps.stream()
                 .filter(NetworkStep.ReplaceNetwork.class::isInstance)
                 .map(NetworkStep.ReplaceNetwork.class::cast);
     }
 
-    /// Including those that replace others.
-    public List<NetworkSpec> createdNetworks() {
-        return Stream.concat(
-                        steps.stream()
-                                .flatMap(step ->
-                                        step instanceof NetworkStep.CreateNetwork(NetworkSpec spec)
-                                                ? Stream.of(spec)
-                                                : Stream.<NetworkSpec>empty()),
-                        replacedNetworks().map(NetworkStep.ReplaceNetwork::spec))
-                .toList();
-    }
-
     public boolean isRollback() {
         return steps.stream().anyMatch(ReleaseStep.RestoreRelease.class::isInstance);
     }
 
-    /// Applies the steps to a budget, as {@link TaskLimit#reserve} does.
-    public void reserveTasks(TaskBudget budget) {
-        for (StackStep step : steps) {
-            step.deployed().ifPresent(spec -> TaskLimit.reserve(budget, spec));
-            if (step instanceof ServiceStep.RemoveService removal) {
-                budget.remove(removal.name());
-            }
-        }
+    /// Whether its services come from a Compose file, a cluster file or a release.
+    public boolean isDeclared() {
+        return identity().isPresent() || services().anyMatch(spec -> spec.labels().containsKey(SpecHash.LABEL));
+    }
+
+    /// The state of the stack from which it was made; empty if its steps are valid for any.
+    Optional<DeploymentRequest.Basis> findBasis() {
+        return steps.stream()
+                .flatMap(step -> switch (step) {
+                    case ReleaseStep.RecordRelease release -> Stream.of(release.seen());
+                    case ReleaseStep.RestoreRelease release -> Stream.of(release.seen());
+                    default -> Stream.<ReleaseState>empty();
+                })
+                .map(ReleaseState::basis)
+                .findFirst();
     }
 
     /// The names of the services that some steps create or update.
@@ -268,19 +240,6 @@ public record StackPlan(String stack, List<StackStep> steps) implements Plan<Sta
     /// Everything that the steps send, including the content of secrets. A saved plan is bound to it.
     public List<String> inputs() {
         return steps.stream().map(StackStep::input).filter(input -> !input.isEmpty()).toList();
-    }
-
-    /// What the steps do to tasks and their data. Reads nothing unless a service keeps data on its nodes.
-    public Relocation relocation(ClusterClient manager) {
-        return services().map(ServiceVolumes::new).anyMatch(ServiceVolumes::keepsData)
-                ? applyTo(Forecast.of(manager)).result()
-                : Relocation.NONE;
-    }
-
-    /// Adds the steps to a forecast.
-    public Forecast applyTo(Forecast forecast) {
-        steps.forEach(step -> step.applyTo(forecast));
-        return forecast;
     }
 
     /// This plan with reassignments that the operator has accepted. Each follows the deployment of its services, so that an earlier failure

@@ -1,5 +1,8 @@
 package belt.operations.applications.stack;
 
+import java.util.function.UnaryOperator;
+import belt.model.Dialect;
+import belt.model.preview.Proposal;
 import belt.client.ClusterClient;
 import belt.client.NodeSummary;
 import belt.client.Read;
@@ -66,7 +69,7 @@ public final class StackRun {
     /// The services whose images need no further inspection.
     private final Set<String> inspected = new HashSet<>();
 
-    private @Nullable DataChanges dataChanges;
+    
     private StackPlan current = new StackPlan("", List.of());
     private Draft draft = new Draft();
 
@@ -75,11 +78,11 @@ public final class StackRun {
         final List<DeploymentStep> steps = new ArrayList<>();
         final List<DeploymentStep> last = new ArrayList<>();
         final List<ServiceSpec> protectedServices = new ArrayList<>();
-        final ClaimReservations reservations = new ClaimReservations();
+        
         DeploymentKind kind = DeploymentKind.OTHER;
         DeploymentRequest.@Nullable Basis basis;
         List<String> migrations = List.of();
-        @Nullable FirstNodes firstNodes;
+        
         @Nullable List<ServiceSummary> live;
     }
 
@@ -197,18 +200,18 @@ public final class StackRun {
                 apis.findNode(manager, name).orElseGet(() -> manager.nodes().require(name)).id());
     }
 
-    ClaimReservations reservations() {
-        return draft.reservations;
-    }
-
-    /// Asks now, and again before a plan changes its stack if an image that was inspected later has other volumes.
-    public void confirmDataChanges(List<StackPlan> plans, Consumer<String> consent)
-            throws InterruptedException {
-        var changes = new DataChanges(plans, consent);
-        dataChanges = changes;
-        for (StackPlan plan : plans) {
-            changes.confirm(manager(), plan, imageVolumes);
-        }
+    /// A plan's steps for a preview. Until its image is inspected, a service is assumed to have the image volumes of its predecessor.
+    ///
+    /// @param predecessors by the name of a new service
+    public Proposal.Step.Deploy propose(StackPlan plan, Map<String, ServiceSpec> predecessors) {
+        UnaryOperator<ServiceSpec> known = spec ->
+                !imageVolumes.containsKey(spec.name()) && !plan.isRollback()
+                        && spec.dialect().has(Dialect.Rule.PERSISTENT_ANONYMOUS_VOLUMES)
+                        && predecessors.get(spec.name()) instanceof ServiceSpec before
+                        ? AnonymousVolumes.withImageVolumes(spec, before.container().imageVolumes())
+                        : withVolumes(spec);
+        return new Proposal.Step.Deploy(plan.stack(), plan.findBasis().orElse(null),
+                plan.steps().stream().flatMap(step -> step.proposed().stream()).map(step -> step.changeSpec(known)).toList());
     }
 
     Images images() {
@@ -261,9 +264,7 @@ public final class StackRun {
 
     void inspectImages(ImageStep.InspectImages inspection) throws InterruptedException {
         inspectImages(inspection, current.steps());
-        if (dataChanges != null) {
-            dataChanges.confirm(manager(), current, imageVolumes);
-        }
+        
     }
 
     private void inspectImages(ImageStep.InspectImages inspection, List<StackStep> candidates)
@@ -400,24 +401,6 @@ public final class StackRun {
         return image == null ? spec : image.applyTo(spec, currentImage);
     }
 
-    /// The node on which a new service starts because it shares a host with others.
-    Optional<NodeSummary> findFirstNode(ServiceSpec spec) throws InterruptedException {
-        if (!HostGroups.appliesTo(spec) || !spec.settings().firstNode().isEmpty()) {
-            return Optional.empty();
-        }
-        if (draft.firstNodes == null) {
-            draft.firstNodes =
-                    new FirstNodes(
-                            manager(),
-                            current.steps().stream()
-                                    .flatMap(step -> step.deployed().stream())
-                                    .map(each -> complete(each, ""))
-                                    .toList(),
-                            out::warnOnce);
-        }
-        return draft.firstNodes.find(spec.name());
-    }
-
     /// @param planned has the image as the files name it
     ServiceSpec withLogin(ServiceSpec spec, ServiceSpec planned) throws InterruptedException {
         Secret login = images.logins().forService(manager(), planned);
@@ -430,7 +413,7 @@ public final class StackRun {
     }
 
     void noteCreated(ServiceSpec service) {
-        if (RouteExposure.hasProtectedRoute(service)) {
+        if (RouteComparison.hasProtectedRoute(service)) {
             draft.protectedServices.add(service);
             if (keepsProtected) {
                 send(new DeploymentStep.KeepCreated());

@@ -1,5 +1,6 @@
 package belt.operations.applications.stack;
 
+import belt.model.deploy.request.DeploymentStep;
 import belt.model.ServiceSpec;
 import belt.operations.applications.relocation.Forecast;
 import belt.operations.workspace.plan.PlannedChange;
@@ -20,8 +21,16 @@ public interface StackStep extends Step<StackRun> {
         return deployed().map(SpecCodec::planInput).orElse("");
     }
 
-    /// Adds this step's effect on tasks and claims to a forecast.
-    default void applyTo(Forecast forecast) {}
+    /// What the leader judges before anything is built or uploaded.
+    default List<DeploymentStep> proposed() {
+        return List.of();
+    }
+
+    /// Most steps are submitted as they were proposed.
+    @Override
+    default void execute(StackRun run) throws InterruptedException {
+        proposed().forEach(run::send);
+    }
 
     /// In a cluster that did not exist when the plan was made, looks up external objects and the digests of images. Changes nothing.
     record ResolveReferences(StackSpec stack) implements StackStep {
@@ -52,8 +61,7 @@ public interface StackStep extends Step<StackRun> {
             return PlannedChange.keep(kind, name, why);
         }
 
-        @Override
-        public void execute(StackRun run) {}
+        
     }
 
     /// The names of the containers outside the cluster that are stopped before any task starts.

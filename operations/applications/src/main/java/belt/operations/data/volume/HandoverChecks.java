@@ -1,5 +1,9 @@
 package belt.operations.data.volume;
 
+import belt.model.preview.Background;
+import belt.model.preview.Proposal;
+import belt.operations.applications.deploy.Consent;
+import belt.operations.applications.relocation.Forecast;
 import belt.client.ClusterClient;
 import belt.client.NodeSummary;
 import belt.client.ServiceSummary;
@@ -10,7 +14,6 @@ import belt.model.TypedResource;
 import belt.model.backup.VolumeHandover;
 import belt.operations.access.api.Apis;
 import belt.operations.access.api.Polling;
-import belt.operations.applications.service.ForeignWriters;
 import belt.operations.workspace.invocation.Reporter;
 import java.util.List;
 import java.util.Set;
@@ -27,13 +30,9 @@ public record HandoverChecks(Apis apis, Polling polling, Reporter out) {
         ClusterClient manager = apis.manager().client();
         requireUpgraded(manager, group, target);
         requireFree(manager, group);
-        var writers = new ForeignWriters(manager, out);
-        for (ClaimedVolume volume : group) {
-            writers.checkMove(
-                    volume.name(),
-                    volume.services().stream().map(ServiceSummary::spec).toList(),
-                    target);
-        }
+        Forecast forecast = Forecast.of(manager).judging(Proposal.Intent.CHANGE, Background.NONE);
+        group.forEach(volume -> forecast.moveVolume(volume.name(), target));
+        Consent.requireNoRefusal(forecast.result().findings(), out);
         new TargetImages(apis, polling, target).require(group);
     }
 

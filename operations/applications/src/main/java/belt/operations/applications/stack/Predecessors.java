@@ -30,94 +30,27 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Finds what each service of a deployment or rollback mounted last, and asks for consent to each {@link DataChange} once. Not thread-safe.
-final class DataChanges {
+/// Finds the earlier services that the new services of a deployment or rollback continue, so that the leader can compare their mounts. This
+/// takes the project's files, its profiles, and its directory on this computer.
+public final class Predecessors {
     private final Set<String> removed = new HashSet<>();
-    private final Set<DataChange> checked = new HashSet<>();
-    private final Map<String, Map<String, ServiceSpec>> predecessors = new HashMap<>();
-    private final Consumer<String> consent;
+
+    private Predecessors(List<StackPlan> plans) {
+        plans.forEach(plan -> removed.addAll(plan.removed()));
+    }
 
     /// @param plans all plans of the command
-    /// @param consent throws if the operator does not accept the described changes
-    DataChanges(List<StackPlan> plans, Consumer<String> consent) {
-        plans.forEach(plan -> removed.addAll(plan.removed()));
-        this.consent = consent;
+    /// @return by the name of the new service
+    public static Map<String, ServiceSpec> of(ClusterClient manager, List<StackPlan> plans) {
+        var search = new Predecessors(plans);
+        var found = new HashMap<String, ServiceSpec>();
+        plans.forEach(plan -> found.putAll(search.find(manager, plan)));
+        return found;
     }
 
-    /// @param imageVolumes the volumes of the inspected images, by service; other images are assumed to have the same ones as before
-    void confirm(ClusterClient manager, StackPlan plan, Map<String, List<String>> imageVolumes) {
-
-        Map<String, ServiceSpec> last =
-                predecessors.computeIfAbsent(plan.stack(), _ -> findPredecessors(manager, plan));
-        var changes = new ArrayList<DataChange>();
-        for (ServiceSpec spec : plan.services().toList()) {
-            ServiceSpec before = last.get(spec.name());
-            if (before != null) {
-                changes.addAll(
-                        DataChange.between(
-                                before,
-                                plan.isRollback()
-                                        ? spec
-                                        : AnonymousVolumes.withImageVolumes(
-                                                spec,
-                                                imageVolumes.getOrDefault(
-                                                        spec.name(),
-                                                        before.container().imageVolumes()))));
-            }
-        }
-        changes.removeIf(checked::contains);
-        checked.addAll(changes);
-        describe(manager, changes).ifPresent(consent);
-    }
-
-    /// Describes the changes that leave data behind; empty if none does.
-    private static Optional<String> describe(ClusterClient manager, List<DataChange> changes) {
-        if (changes.isEmpty()) {
-            return Optional.empty();
-        }
-        Set<String> existing = new HashSet<>(volumesWithData(manager));
-        existing.removeAll(unwrittenBinds(manager, changes));
-        return changes.stream()
-                .filter(change ->
-                        !change.before().local() || existing.contains(change.before().source()))
-                .map(DataChange::text)
-                .reduce((first, second) -> first + "; " + second);
-    }
-
-    /// The affected volumes that hold only the project's files. Their nodes are asked, because the last report may predate a write.
-    private static Set<String> unwrittenBinds(ClusterClient manager, List<DataChange> changes) {
-        var unwritten = new HashSet<String>();
-        for (ClaimSummary claim : manager.volumes().claims()) {
-            Predicate<Map<String, NodeVolumes>> unchanged =
-                    reports ->
-                            reports.getOrDefault(claim.nodeId(), NodeVolumes.NONE)
-                                    .find(claim.volume())
-                                    .filter(LocalVolume::hasOnlyShippedFiles)
-                                    .isPresent();
-            if (changes.stream().anyMatch(change -> change.before().source().equals(claim.volume()))
-                    && unchanged.test(manager.volumes().reported())
-                    && unchanged.test(manager.volumes().survey(List.of(claim.nodeId())))) {
-                unwritten.add(claim.volume());
-            }
-        }
-        return unwritten;
-    }
-
-    /// Reports lag behind containers, so a claimed volume always counts.
-    private static Set<String> volumesWithData(ClusterClient manager) {
-        return Stream.concat(
-                        manager.volumes().claims().stream().map(ClaimSummary::volume),
-                        manager.volumes().reported().values().stream()
-                                .flatMap(report -> report.volumes().stream())
-                                .filter(LocalVolume::hasCurrentData)
-                                .map(LocalVolume::name))
-                .collect(Collectors.toSet());
-    }
-
-    private Map<String, ServiceSpec> findPredecessors(ClusterClient manager, StackPlan plan) {
+    private Map<String, ServiceSpec> find(ClusterClient manager, StackPlan plan) {
         List<ServiceSpec> deployed =
-                plan.services()
-                        .filter(spec ->
+                plan.steps().stream().filter(step -> !(step instanceof ServiceStep.UpdateService)).flatMap(step -> step.deployed().stream()).filter(spec ->
                                 !ReleaseState.isOneOff(spec)
                                         && BackupSpecs.findVolume(spec).isEmpty())
                         .toList();
@@ -144,11 +77,7 @@ final class DataChanges {
                                 release.project().inactive());
             }
         }
-        // The services of a cluster file have no releases.
-        return deployed.stream().anyMatch(spec -> spec.labels().containsKey(SpecHash.LABEL))
-                ? manager.services().list().stream()
-                        .collect(Collectors.toMap(ServiceSummary::name, ServiceSummary::spec))
-                : Map.of();
+        return Map.of();
     }
 
     /// A service continues its namesake, or else a service with the same image and a common mount point that is no longer defined.
