@@ -1,11 +1,10 @@
 package belt.cli;
 
-import belt.model.preview.ConfirmedDeployment;
 import belt.core.codec.RecordCodec;
 import belt.model.ContainerFeatures;
 import belt.model.deploy.Report;
-import belt.model.deploy.request.DeploymentRequest;
 import belt.model.deploy.request.DeploymentStep;
+import belt.model.preview.ConfirmedDeployment;
 import belt.operations.workspace.cluster.ClusterKeys;
 import belt.operations.workspace.state.ClusterState;
 import belt.pki.Credentials;

@@ -279,7 +279,16 @@ class DefaultClaimsTest {
 
         belt(0, "compose stop");
         for (ClaimSummary claim : nodes.api().volumes().claims()) {
-            nodes.api().volumes().putClaims(List.of(new ClaimChange(claim.volume(), claim.version(), new NodeId(nodes.api().nodes().require(other).id()), null, false)));
+            nodes.api()
+                    .volumes()
+                    .putClaims(
+                            List.of(
+                                    new ClaimChange(
+                                            claim.volume(),
+                                            claim.version(),
+                                            new NodeId(nodes.api().nodes().require(other).id()),
+                                            null,
+                                            false)));
         }
         belt(0, "compose start");
         assertThat(nodeOf("shop_db")).isEqualTo(other);
@@ -346,9 +355,7 @@ class DefaultClaimsTest {
         nodes.api()
                 .volumes()
                 .putClaims(
-                        List.of(
-                                new ClaimChange(
-                                        "data", 0, new NodeId(lost.id()), claimed, false)));
+                        List.of(new ClaimChange("data", 0, new NodeId(lost.id()), claimed, false)));
         belt(
                 0,
                 "service create -d --name db --label belt.claims=data --label belt.claims.default=data --mount source=data,target=/data db");
@@ -437,11 +444,7 @@ class DefaultClaimsTest {
                 .putClaims(
                         List.of(
                                 new ClaimChange(
-                                        "data",
-                                        0,
-                                        new NodeId(nodes.leader().id()),
-                                        null,
-                                        true)));
+                                        "data", 0, new NodeId(nodes.leader().id()), null, true)));
         belt(0, "volume ls");
         assertThat(run.err).contains("holder keeps a replaced copy of data");
         belt(0, "volume move --no-copy --plan data holder");

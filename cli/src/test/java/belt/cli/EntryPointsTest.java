@@ -1,32 +1,32 @@
 package belt.cli;
 
-import org.junit.jupiter.api.Test;
-import java.util.stream.Collectors;
-import java.util.TreeSet;
-import java.util.Set;
-import belt.spec.json.SpecCodec;
-import belt.model.ServiceSpec;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import belt.client.ClusterClient;
 import belt.client.ServiceSummary;
 import belt.daemon.testkit.TestNode;
 import belt.model.Dialect;
+import belt.model.ServiceSpec;
 import belt.model.route.ProxyLabels;
 import belt.model.state.StackReleases;
 import belt.operations.applications.project.DeployedProject;
+import belt.spec.json.SpecCodec;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -147,7 +147,8 @@ class EntryPointsTest {
         boolean data = (chosen & 1) != 0;
         boolean opens = (chosen & 2) != 0;
         String name = "risks" + seed;
-        String project = """
+        String project =
+                """
                 name: %s
                 services:
                   web:
@@ -158,31 +159,52 @@ class EntryPointsTest {
                     x-belt: {routes: [{host: shop.test, port: 80, https: false%s}]}
                 """;
         String safe = project.formatted(name, 1, "old", ", allow: [192.0.2.0/24]");
-        String risky = project.formatted(name, 2, data ? "new" : "old", opens ? "" : ", allow: [192.0.2.0/24]");
+        String risky =
+                project.formatted(
+                        name, 2, data ? "new" : "old", opens ? "" : ", allow: [192.0.2.0/24]");
         String service = name + "_web";
         try {
             write("compose.yaml", risky);
             cluster.belt("compose up -d");
             ServiceSpec wanted = cluster.api().services().require(service).spec();
-            write("objects.json", "{\"services\": {\"%s\": %s}}".formatted(service, SpecCodec.SERVICE.toJson(wanted)));
+            write(
+                    "objects.json",
+                    "{\"services\": {\"%s\": %s}}"
+                            .formatted(service, SpecCodec.SERVICE.toJson(wanted)));
             write("compose.yaml", safe);
             cluster.belt("compose up -d --accept-risk data-loss");
             write("compose.yaml", risky);
             List<Object> before = state();
             var expected = new TreeSet<String>();
             if (data) {
-                expected.add("data-loss: " + service + " will no longer see its data in /data: it gets the node's /srv/new instead of the node's /srv/old, which is kept");
+                expected.add(
+                        "data-loss: "
+                                + service
+                                + " will no longer see its data in /data: it gets the node's /srv/new instead of the node's /srv/old, which is kept");
             }
             if (opens) {
                 expected.add("expose: more clients access to shop.test/");
             }
-            for (String command : List.of(
-                    "up", "compose up -d", "put -d objects.json",
-                    "service update -d --env-add VERSION=2 " + (data ? "--mount-add type=bind,source=/srv/new,target=/data " : "") + (opens ? "--label-rm belt.route.1.allow " : "") + service,
-                    "compose rollback -d", "stack rollback -d " + name, "service rollback -d " + service, "undo -d")) {
+            for (String command :
+                    List.of(
+                            "up",
+                            "compose up -d",
+                            "put -d objects.json",
+                            "service update -d --env-add VERSION=2 "
+                                    + (data
+                                            ? "--mount-add type=bind,source=/srv/new,target=/data "
+                                            : "")
+                                    + (opens ? "--label-rm belt.route.1.allow " : "")
+                                    + service,
+                            "compose rollback -d",
+                            "stack rollback -d " + name,
+                            "service rollback -d " + service,
+                            "undo -d")) {
                 assertThat(risks(command)).as(command).isEqualTo(expected);
                 if (!expected.isEmpty()) {
-                    assertThat(run(new Entry(command, "project: ."), " -y").exit()).as(command).isEqualTo(10);
+                    assertThat(run(new Entry(command, "project: ."), " -y").exit())
+                            .as(command)
+                            .isEqualTo(10);
                 }
             }
             assertThat(state()).isEqualTo(before);
@@ -194,23 +216,37 @@ class EntryPointsTest {
     /// Without the words that tell a rollback from a change.
     private static Set<String> risks(String command) throws IOException {
         writeClusterFile("project: .");
-        return cluster.belt(command + " --plan").err.lines()
+        return cluster.belt(command + " --plan")
+                .err
+                .lines()
                 .filter(line -> line.contains("accepting the risk "))
-                .map(line -> line.replaceAll(".*accepting the risk |this gives |the rollback can give ", ""))
+                .map(line ->
+                        line.replaceAll(
+                                ".*accepting the risk |this gives |the rollback can give ", ""))
                 .collect(Collectors.toSet());
     }
 
     @Test
     void aFilterOfTheLeaderAloneChangesThePlan() throws IOException {
-        write("compose.yaml", "name: filtered\nservices: {web: {image: 'belt.internal/app:1', deploy: {replicas: 2}}}\n");
+        write(
+                "compose.yaml",
+                "name: filtered\nservices: {web: {image: 'belt.internal/app:1', deploy: {replicas: 2}}}\n");
         writeClusterFile("project: .");
         TestNode leader = cluster.hosts().nodes().node("node1");
-        for (String command : List.of("up", "compose up -d", "stack deploy filtered", "service create --name filtered_web --replicas 2 belt.internal/app:1")) {
+        for (String command :
+                List.of(
+                        "up",
+                        "compose up -d",
+                        "stack deploy filtered",
+                        "service create --name filtered_web --replicas 2 belt.internal/app:1")) {
             String plan = command.replaceFirst("( --name|$)", " --plan$1");
             assertThat(cluster.belt(plan).err).as(plan).doesNotContain("pending");
             leader.filterNodes(_ -> false);
             try {
-                assertThat(cluster.belt(plan).err).as(plan).contains("2 tasks of service filtered_web would stay pending: no suitable node");
+                assertThat(cluster.belt(plan).err)
+                        .as(plan)
+                        .contains(
+                                "2 tasks of service filtered_web would stay pending: no suitable node");
             } finally {
                 leader.filterNodes(_ -> true);
             }
@@ -317,7 +353,10 @@ class EntryPointsTest {
     }
 
     private static void writeClusterFile(String key) throws IOException {
-        write("belt.yaml", "cluster: demo\nprovider: hosted\nmachines: [{name: node1, role: manager, size: 512mb}]\n" + key);
+        write(
+                "belt.yaml",
+                "cluster: demo\nprovider: hosted\nmachines: [{name: node1, role: manager, size: 512mb}]\n"
+                        + key);
     }
 
     private static void write(String name, String text) throws IOException {

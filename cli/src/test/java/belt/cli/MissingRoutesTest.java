@@ -3,14 +3,27 @@ package belt.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import belt.cli.fake.ServedCluster;
+import belt.client.ClusterClient;
 import belt.client.HistoryEntry;
 import belt.client.ServiceSummary;
+import belt.client.SharedFile;
+import belt.daemon.testkit.Await;
 import belt.daemon.testkit.FakeMachine;
+import belt.model.deploy.DeploymentKind;
+import belt.model.deploy.DeploymentState;
+import belt.model.deploy.Expectation;
+import belt.model.deploy.TimeLimit;
+import belt.model.deploy.request.DeploymentRequest;
+import belt.model.deploy.request.DeploymentStep;
+import belt.model.preview.Background;
+import belt.model.preview.ConfirmedDeployment;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -63,16 +76,46 @@ class MissingRoutesTest {
                         .formatted(siteProtection, owner));
     }
 
-    private void addServiceThatFails() throws IOException {
-        // Only the cluster can tell that an external secret is not a password file.
-        belt(0, "secret create junk " + folder.resolve("compose.yaml"));
+    /// Adds a service whose secret is removed while the deployment waits for its turn, after the leader has judged it.
+    private void failAtLastService(String command) throws IOException {
+        belt(0, "secret create gone " + folder.resolve("compose.yaml"));
+        belt(0, "service create -d --name never --constraint node.labels.none==1 hello");
         Files.writeString(
                 folder.resolve("compose.yaml"),
                 """
-                  wrong: {image: belt.internal/web:1, x-belt: {routes: [{host: b.test, https: false, basic_auth: junk}]}}
-                secrets: {junk: {external: true}}
+                  wrong: {image: belt.internal/web:1, secrets: [gone]}
+                secrets: {gone: {external: true}}
                 """,
                 StandardOpenOption.APPEND);
+        ClusterClient api = world.served().nodes().api();
+        var wait =
+                new DeploymentStep.Await(
+                        List.of(new Expectation("never", Expectation.Goal.UP, true)), true);
+        var first =
+                new DeploymentRequest(
+                        "first",
+                        "shop",
+                        DeploymentKind.DEPLOYMENT,
+                        null,
+                        List.of(),
+                        List.of(wait),
+                        List.of(),
+                        new TimeLimit(Duration.ofMinutes(5), false));
+        api.deployments().submit(new ConfirmedDeployment(first, Background.NONE, List.of()));
+        int before = api.resources().list(DeploymentState.KIND).size();
+
+        var deployment =
+                CompletableFuture.runAsync(() -> belt(2, command), Thread.ofVirtual()::start);
+        Await.until(
+                "the deployment is queued",
+                () ->
+                        deployment.isDone()
+                                || api.resources().list(DeploymentState.KIND).size() > before);
+        api.files().list(SharedFile.Kind.SECRET).stream()
+                .filter(each -> each.name().equals("gone"))
+                .forEach(each -> api.files().remove(each.kind(), each.id()));
+        api.deployments().cancel("first");
+        deployment.join();
     }
 
     private List<String> services() {
@@ -217,9 +260,8 @@ class MissingRoutesTest {
                 "name: shop\nservices: {web: {image: belt.internal/web:1}}");
         belt(0, "compose up -d");
         writeAdminProject("staff", "");
-        addServiceThatFails();
 
-        belt(2, "compose up -d");
+        failAtLastService("compose up -d");
         assertThat(world.served().nodes().api().services().require("shop_web").spec().hasRoutes())
                 .isTrue();
         assertThat(services()).containsExactlyInAnyOrder("shop_web", "shop_staff");
@@ -230,9 +272,8 @@ class MissingRoutesTest {
         writeAdminProject("old", "");
         belt(0, "compose up -d");
         writeAdminProject("new", "");
-        addServiceThatFails();
 
-        belt(2, "compose up -d -y --remove-orphans --accept-risk expose");
+        failAtLastService("compose up -d -y --remove-orphans --accept-risk expose");
         assertThat(services()).containsExactlyInAnyOrder("shop_web", "shop_new");
     }
 

@@ -110,8 +110,10 @@ class RoundTripsTest {
     @Test
     void ofAChangedProject() throws Exception {
         startAlone();
+        String service =
+                "web#: {build: app, volumes: ['data#:/data'], secrets: [key#], environment: [A=%d]}";
         for (int count : List.of(2, 20)) {
-            writeProject(count, "web#: {build: app, environment: [A=0]}");
+            writeProject(count, service.formatted(0));
             StoredBuilds.store(cluster, 1);
             cluster.belt("compose up -d");
 
@@ -121,11 +123,7 @@ class RoundTripsTest {
                     10,
                     0,
                     "compose up -d",
-                    () ->
-                            writeProject(
-                                    count,
-                                    "web#: {build: app, environment: [A=%d]}"
-                                            .formatted(edits.incrementAndGet())));
+                    () -> writeProject(count, service.formatted(edits.incrementAndGet())));
         }
     }
 

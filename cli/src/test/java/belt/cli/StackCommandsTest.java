@@ -82,11 +82,11 @@ class StackCommandsTest {
                   default: {ipam: {config: [{subnet: 10.90.0.0/24}]}}
                   other: {ipam: {config: [{subnet: 10.90.0.0/25}]}}
                 """);
-        run.belt(2, "stack", "deploy", "-c", "shop.yaml", "shop");
-        assertThat(run.err)
-                .contains("overlaps", "the objects that this command created have been removed");
-        assertThat(history())
-                .containsExactly("create shop_default", "remove shop_default", "create shop");
+        for (String flag : List.of("--plan", "--yes")) {
+            run.belt(2, "stack", "deploy", flag, "-c", "shop.yaml", "shop");
+            assertThat(run.err).contains("overlaps");
+        }
+        assertThat(history()).isEmpty();
         assertThat(api.services().list()).isEmpty();
         assertThat(api.networks().list())
                 .extracting(NetworkSummary::name)

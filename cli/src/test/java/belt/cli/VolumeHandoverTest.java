@@ -1,7 +1,6 @@
 package belt.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import belt.cli.command.Tree;
 import belt.cli.hosts.ChangeGate.Change;
@@ -9,13 +8,13 @@ import belt.cli.term.Interrupts;
 import belt.cli.term.Signal;
 import belt.client.ResourceClient;
 import belt.client.TaskSummary;
-import belt.client.VolumeClient;
-import belt.core.BeltException;
 import belt.core.RandomId;
+import belt.http.testkit.RawClient;
 import belt.model.NodeId;
 import belt.model.backup.HandoverRequest;
 import belt.model.backup.VolumeHandover;
 import belt.spec.ApiError;
+import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -56,7 +55,7 @@ class VolumeHandoverTest {
             aMoveCanBeCanceled(cluster, second, first);
             theLeaderNeedsNoCommandToFinish(cluster, first);
             aRequestWithoutAResponseIsRepeated(cluster, second);
-            
+            anOlderBeltCannotHoldAClaim(cluster, second);
 
             cluster.api().services().remove("db");
             cluster.await("the end of db", () -> cluster.api().services().find("db").isEmpty());
@@ -118,6 +117,16 @@ class VolumeHandoverTest {
         cluster.belt(MOVE + "data " + to);
         assertThat(lost).isTrue();
         assertOn(cluster, to);
+    }
+
+    private static void anOlderBeltCannotHoldAClaim(HostedCluster cluster, String node)
+            throws IOException {
+        try (var older = RawClient.connect(cluster.hosts().nodes().leader().socket())) {
+            older.send(
+                    "PUT /belt/v1/claims/data?version=1 HTTP/1.1\r\nHost: node\r\nConnection: close\r\nContent-Length: 15\r\n\r\n{\"Moving\":true}");
+            assertThat(older.rest()).contains("too old to move or restore volumes");
+        }
+        assertOn(cluster, node);
     }
 
     /// The move waits for a final copy that nobody makes.

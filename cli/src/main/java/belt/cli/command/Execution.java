@@ -1,8 +1,8 @@
 package belt.cli.command;
 
-import belt.operations.applications.deploy.Deployment;
 import belt.core.Deadline;
 import belt.operations.access.AccessWiring;
+import belt.operations.applications.deploy.Deployment;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.plan.Phrase;
 import belt.operations.workspace.plan.PlanContent;
@@ -108,7 +108,9 @@ public final class Execution {
     ///
     /// @param confirmation as in {@link #guarded(RelocationGuard, Consumer)}
     public Execution deploying(Deployment deployment, Consumer<RelocationGuard> confirmation) {
-        return preparing(deployment::prepare).guarded(deployment::confirmRisks).guarded(new RelocationGuard(call, deployment.relocation()), confirmation);
+        return preparing(deployment::prepare)
+                .guarded(deployment::confirmRisks)
+                .guarded(new RelocationGuard(call, deployment.relocation()), confirmation);
     }
 
     public Execution deploying(Deployment deployment) {

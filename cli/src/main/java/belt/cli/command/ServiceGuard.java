@@ -1,20 +1,18 @@
 package belt.cli.command;
 
-import belt.model.route.Route;
-import belt.model.preview.Background;
-import belt.operations.applications.deploy.Consent;
 import belt.client.ClusterClient;
 import belt.model.ServiceSpec;
-import belt.model.preview.Finding;
+import belt.model.preview.Background;
 import belt.model.preview.Proposal;
+import belt.model.route.Route;
 import belt.operations.applications.ApplicationsWiring;
+import belt.operations.applications.deploy.Consent;
 import belt.operations.applications.relocation.Forecast;
 import belt.operations.applications.relocation.Relocation;
 import belt.operations.applications.stack.RollbackChecks;
 import belt.operations.workspace.invocation.Risk;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -38,14 +36,14 @@ public final class ServiceGuard {
     private final Proposal.Intent intent;
     private final boolean rollsBack;
     private final Consent consent;
- private Background background = Background.NONE;
+    private Background background = Background.NONE;
     private Relocation relocation = Relocation.NONE;
 
     private ServiceGuard(Call call, Proposal.Intent intent, boolean rollsBack) {
         this.call = call;
         this.rollsBack = rollsBack;
         this.intent = intent;
- this.consent = new ApplicationsWiring(call.invocation()).consent();
+        this.consent = new ApplicationsWiring(call.invocation()).consent();
     }
 
     public static ServiceGuard forChange(Call call) {
@@ -68,7 +66,8 @@ public final class ServiceGuard {
         return this;
     }
 
-    public void confirm( ClusterClient manager, @Nullable ServiceSpec current, @Nullable ServiceSpec wanted)
+    public void confirm(
+            ClusterClient manager, @Nullable ServiceSpec current, @Nullable ServiceSpec wanted)
             throws InterruptedException {
         confirm(manager, List.of(new Change(current, wanted)));
     }
@@ -80,7 +79,8 @@ public final class ServiceGuard {
         boolean reverts = intent == Proposal.Intent.REVERT;
         List<ServiceSpec> wanted =
                 changes.stream().flatMap(each -> Stream.ofNullable(each.wanted())).toList();
-        Forecast forecast = Forecast.of(manager).judging(intent, background).asDryRun(call.planning());
+        Forecast forecast =
+                Forecast.of(manager).judging(intent, background).asDryRun(call.planning());
         for (Change change : changes) {
             ServiceSpec next = change.wanted();
             if (next == null) {
@@ -104,7 +104,7 @@ public final class ServiceGuard {
         relocation.requireNoConflict();
         consent.confirm(relocation.findings());
         if (changes.stream().anyMatch(Change::changesPorts)) {
-            
+
             new ApplicationsWiring(call.invocation()).confirmInheritedPorts(wanted, call.risks());
         }
         if (reverts) {
@@ -117,8 +117,12 @@ public final class ServiceGuard {
     /// Judges a restart or start with the deployed specs, which has no risks.
     ///
     /// @param restarted the specs that it will store
-    public static RelocationGuard checkRestart(Call call, ClusterClient manager, List<ServiceSpec> restarted) {
-        Forecast forecast = Forecast.of(manager).judging(Proposal.Intent.CHANGE, Background.NONE).asDryRun(call.planning());
+    public static RelocationGuard checkRestart(
+            Call call, ClusterClient manager, List<ServiceSpec> restarted) {
+        Forecast forecast =
+                Forecast.of(manager)
+                        .judging(Proposal.Intent.CHANGE, Background.NONE)
+                        .asDryRun(call.planning());
         restarted.forEach(forecast::changeService);
         Relocation relocation = forecast.result();
         Consent.requireNoRefusal(relocation.findings(), call.out());
@@ -128,7 +132,7 @@ public final class ServiceGuard {
     /// The client for the writes. The leader judges them again, and refuses a risk that has arisen since.
     public ClusterClient accepting(ClusterClient manager) {
         var accepted = new TreeSet<>(consent.riskNames());
- Stream.of(Risk.values())
+        Stream.of(Risk.values())
                 .filter(call.prompt()::accepts)
                 .map(Risk::word)
                 .forEach(accepted::add);

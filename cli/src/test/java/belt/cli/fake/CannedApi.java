@@ -177,7 +177,7 @@ public final class CannedApi implements AutoCloseable {
                 [{"Name":"data","SizeBytes":1048576,"SizeAgeSeconds":0,"FreeBytes":1073741824}]\
                 """);
         answers.put("/belt/v1/reserved-ports", "{}");
-        
+
         answers.put("/belt/v1/sessions/missing", "{}");
         answers.put("/belt/v1/trial", "{}");
         answers.put("/belt/v1/volume-backups", "[]");

@@ -1,8 +1,5 @@
 package belt.client;
 
-import java.util.Base64;
-import belt.core.codec.MalformedException;
-import belt.core.codec.RecordCodec;
 import belt.client.link.Connection;
 import belt.client.link.Link;
 import belt.client.link.Patience;
@@ -10,6 +7,8 @@ import belt.client.link.TcpTunnel;
 import belt.client.link.Upload;
 import belt.core.BeltException;
 import belt.core.Secret;
+import belt.core.codec.MalformedException;
+import belt.core.codec.RecordCodec;
 import belt.core.json.JsonObject;
 import belt.model.Deployment;
 import belt.model.preview.Finding;
@@ -18,6 +17,7 @@ import java.io.InputStream;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -197,7 +197,8 @@ final class ApiRequests {
     /// The record in the member `Payload` of a response.
     <T extends Record> T payload(Class<T> type, JsonObject response) {
         try {
-            return RecordCodec.of(type).decode(Base64.getDecoder().decode(response.text("Payload")));
+            return RecordCodec.of(type)
+                    .decode(Base64.getDecoder().decode(response.text("Payload")));
         } catch (MalformedException | IllegalArgumentException e) {
             throw notUnderstood(new IOException(e.getMessage(), e));
         }

@@ -1,15 +1,12 @@
 package belt.client;
 
-import belt.model.preview.ConfirmedDeployment;
 import belt.core.BeltException;
 import belt.core.ByteSize;
-import belt.core.codec.MalformedException;
 import belt.core.codec.RecordCodec;
-import belt.core.json.JsonObject;
 import belt.model.deploy.Report;
 import belt.model.deploy.WaitRequest;
 import belt.model.deploy.request.DeploymentRequest;
-import java.io.IOException;
+import belt.model.preview.ConfirmedDeployment;
 import java.util.Base64;
 import java.util.function.Consumer;
 
@@ -47,7 +44,8 @@ public final class DeploymentClient {
     /// @throws BeltException the refusal that a request for one of its steps would get
     public ConfirmedDeployment.Receipt submit(ConfirmedDeployment deployment) {
         byte[] body = withinLimit(RecordCodec.of(ConfirmedDeployment.class).encode(deployment));
-        return api.payload(ConfirmedDeployment.Receipt.class, api.object(api.send("POST", PATH, body).body()));
+        return api.payload(
+                ConfirmedDeployment.Receipt.class, api.object(api.send("POST", PATH, body).body()));
     }
 
     static byte[] withinLimit(byte[] body) {
@@ -61,7 +59,8 @@ public final class DeploymentClient {
                     .withDetail(
                             "create large secrets and configs separately, and declare them as external");
         }
-        return body; }
+        return body;
+    }
 
     /// @param untilApplied whether to stop when the deployment has made its changes
     public void follow(String id, boolean untilApplied, Consumer<Report> reports) {
@@ -84,5 +83,4 @@ public final class DeploymentClient {
     private void read(String path, Consumer<Report> reports) {
         api.forEach(path, each -> reports.accept(api.payload(Report.class, each)));
     }
-
 }

@@ -18,7 +18,6 @@ public final class Read {
     public static final Read IMAGES = new Read("/belt/v1/images");
     public static final Read LEADER_FEATURES = new Read("/belt/v1/container-features");
     public static final Read RESERVED_PORTS = new Read("/belt/v1/reserved-ports");
-    
 
     /// For each state of a task. Limits what is read in vain for a large service.
     private static final int MAX_TASKS = 200;

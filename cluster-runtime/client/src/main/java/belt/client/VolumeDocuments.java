@@ -83,7 +83,6 @@ final class VolumeDocuments {
                         .put(change.volume(), "Volume")
                         .put(change.version(), "Version")
                         .put(change.node().value(), "NodeID")
-                        
                         .put(change.adopt(), "Adopt"),
                 change.identity());
     }

@@ -1,7 +1,5 @@
 package belt.control;
 
-import belt.model.Node;
-import belt.model.placement.Candidate;
 import belt.control.allocator.IngressNetwork;
 import belt.control.ca.RootRotationReconciler;
 import belt.control.constraint.ConstraintEnforcer;
@@ -23,7 +21,9 @@ import belt.control.slot.ImagePreparer;
 import belt.control.slot.Replacements;
 import belt.control.slot.TaskMoves;
 import belt.core.Loop;
+import belt.model.Node;
 import belt.model.ServiceId;
+import belt.model.placement.Candidate;
 import belt.store.Proposer;
 import belt.store.Store;
 import java.time.InstantSource;
@@ -46,14 +46,21 @@ public final class ControlLoops implements AutoCloseable {
     private final Map<ServiceId, String> scalingStates = new ConcurrentHashMap<>();
     private final UsageSurveys surveys;
     private final ImagePreparer images;
- private final Function<Node, Candidate> candidates;
+    private final Function<Node, Candidate> candidates;
     private final List<LoopThread> threads = new ArrayList<>();
     private volatile List<Loop> progress = List.of();
 
     /// @param store the state
     /// @param proposer the log
     /// @param clock the leader's clock
-    public ControlLoops(Store store, Proposer proposer, InstantSource clock, ImagePreparer images, Function<Node, Candidate> candidates) { this.images = images; this.candidates = candidates;
+    public ControlLoops(
+            Store store,
+            Proposer proposer,
+            InstantSource clock,
+            ImagePreparer images,
+            Function<Node, Candidate> candidates) {
+        this.images = images;
+        this.candidates = candidates;
         this.store = store;
         this.proposer = proposer;
         this.clock = clock;
@@ -76,7 +83,8 @@ public final class ControlLoops implements AutoCloseable {
             InstantSource clock,
             TaskMoves moves,
             ImagePreparer images,
-            LongAdder placements, Function<Node, Candidate> candidates) {
+            LongAdder placements,
+            Function<Node, Candidate> candidates) {
         var replacements = new Replacements();
         return List.of(
                 driver(
@@ -88,7 +96,14 @@ public final class ControlLoops implements AutoCloseable {
                         store,
                         proposer,
                         clock,
-                        outbox -> new Scheduler(outbox, clock, moves, replacements, placements, candidates)),
+                        outbox ->
+                                new Scheduler(
+                                        outbox,
+                                        clock,
+                                        moves,
+                                        replacements,
+                                        placements,
+                                        candidates)),
                 driver(
                         store,
                         proposer,
@@ -120,7 +135,9 @@ public final class ControlLoops implements AutoCloseable {
     ///
     /// @param more loops that need the nodes' sessions
     public void start(LoopDriver... more) {
-        var drivers = new ArrayList<>(drivers(store, proposer, clock, moves, images, placements, candidates));
+        var drivers =
+                new ArrayList<>(
+                        drivers(store, proposer, clock, moves, images, placements, candidates));
         drivers.add(
                 driver(
                         store,

@@ -1,12 +1,12 @@
 package belt.control;
 
-import belt.model.placement.Candidate;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import belt.control.slot.ImagePreparer;
 import belt.core.Deadline;
 import belt.model.ServiceId;
 import belt.model.TaskState;
+import belt.model.placement.Candidate;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
@@ -15,7 +15,8 @@ import org.junit.jupiter.api.Test;
 class ControlLoopsTest {
     private final SteppedCluster cluster = new SteppedCluster();
     private final ControlLoops loops =
-            new ControlLoops(cluster.store, cluster.log, cluster.clock, ImagePreparer.NONE, Candidate::of);
+            new ControlLoops(
+                    cluster.store, cluster.log, cluster.clock, ImagePreparer.NONE, Candidate::of);
     private final AtomicBoolean stop = new AtomicBoolean();
 
     private boolean await(Deadline deadline, Deadline.Condition condition)

@@ -12,6 +12,5 @@ public record ClaimChange(
         String volume,
         long version,
         NodeId node,
-        
         @Nullable VolumeIdentity identity,
         boolean adopt) {}

@@ -52,10 +52,6 @@ public final class TaskBudget {
         return heapBytes / 4 * 3 / TASK_BYTES;
     }
 
-    
-
-    
-
     /// Adds or replaces a service if it fits. A service that does not grow always fits.
     ///
     /// @return the error message if it does not fit

@@ -1,6 +1,5 @@
 package belt.cli.command.compose;
 
-import belt.cli.command.stack.RemovalRun;
 import belt.cli.command.Call;
 import belt.cli.command.Command;
 import belt.cli.command.DeletedData;
@@ -8,7 +7,7 @@ import belt.cli.command.Execution;
 import belt.cli.command.Globals;
 import belt.cli.command.Opt;
 import belt.cli.command.Spec;
-import belt.cli.command.stack.DeployRun;
+import belt.cli.command.stack.RemovalRun;
 import belt.client.ClusterClient;
 import belt.client.ServiceSummary;
 import belt.core.BeltException;
@@ -19,7 +18,6 @@ import belt.model.image.ClusterImage;
 import belt.model.state.StackReleases;
 import belt.operations.applications.ApplicationsWiring;
 import belt.operations.applications.adoption.Adopter;
-import belt.operations.applications.deploy.DeploymentPorts;
 import belt.operations.applications.project.DeployedProject;
 import belt.operations.applications.project.OneOff;
 import belt.operations.applications.project.ProjectRemoval;

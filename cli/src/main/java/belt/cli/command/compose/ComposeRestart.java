@@ -1,24 +1,21 @@
 package belt.cli.command.compose;
 
-import belt.cli.command.ServiceGuard;
 import belt.cli.command.Call;
 import belt.cli.command.Command;
 import belt.cli.command.Execution;
 import belt.cli.command.Opt;
 import belt.cli.command.RelocationGuard;
+import belt.cli.command.ServiceGuard;
 import belt.cli.command.Spec;
 import belt.client.ClusterClient;
 import belt.client.ServiceSummary;
-import belt.model.ContainerReuse;
 import belt.model.ProjectMount;
-import belt.model.ServiceVolumes;
 import belt.operations.applications.ApplicationsWiring;
 import belt.operations.applications.bind.BindConflicts;
 import belt.operations.applications.compose.Compose;
 import belt.operations.applications.compose.ProjectFileSources;
 import belt.operations.applications.deploy.Application;
 import belt.operations.applications.project.DeployedProject;
-import belt.operations.applications.relocation.Forecast;
 import belt.operations.applications.stack.EditedFiles;
 import belt.operations.workspace.plan.Phrase;
 import belt.operations.workspace.plan.PlannedChange;
@@ -67,7 +64,11 @@ final class ComposeRestart implements Command {
                                         || call.arguments().contains(deployed.key(each)))
                         .toList();
         EditedFiles edits = findEdits(call, manager, services);
-        RelocationGuard guard = ServiceGuard.checkRestart(call, manager, services.stream().map(each -> each.spec().restarted()).toList());
+        RelocationGuard guard =
+                ServiceGuard.checkRestart(
+                        call,
+                        manager,
+                        services.stream().map(each -> each.spec().restarted()).toList());
         return Execution.of(
                         call,
                         services,
@@ -82,9 +83,7 @@ final class ComposeRestart implements Command {
                 .namingCluster()
                 .unlessUnchanged(call.out()::nothingToDo)
                 .showing(call.out()::announce)
-                .guarded(
-                        guard,
-                        RelocationGuard::confirmUpdate)
+                .guarded(guard, RelocationGuard::confirmUpdate)
                 .run(() -> {
                     if (!edits.uploads().steps().isEmpty()) {
                         new ApplicationsWiring(call.invocation())

@@ -1,16 +1,14 @@
 package belt.cli.command.compose;
 
-import belt.cli.command.stack.RemovalRun;
 import belt.cli.command.Call;
 import belt.cli.command.Command;
 import belt.cli.command.DeletedData;
 import belt.cli.command.Execution;
 import belt.cli.command.Opt;
 import belt.cli.command.Spec;
-import belt.cli.command.stack.DeployRun;
+import belt.cli.command.stack.RemovalRun;
 import belt.client.ClusterClient;
 import belt.client.ServiceSummary;
-import belt.operations.applications.deploy.DeploymentPorts;
 import belt.operations.applications.project.ProjectLifecycle;
 import belt.operations.applications.stack.AnonymousVolumes;
 import belt.operations.applications.stack.LiveStack;

@@ -1,10 +1,10 @@
 package belt.cli.command.compose;
 
-import belt.cli.command.ServiceGuard;
 import belt.cli.command.Call;
 import belt.cli.command.Command;
 import belt.cli.command.Execution;
 import belt.cli.command.Opt;
+import belt.cli.command.ServiceGuard;
 import belt.cli.command.Spec;
 import belt.client.ServiceSummary;
 import belt.core.BeltException;
@@ -52,7 +52,11 @@ final class ComposeStart implements Command {
         }
         List<ServiceSummary> services =
                 ProjectLifecycle.startable(selected.manager(), selected.services());
-        var _ = ServiceGuard.checkRestart(call, selected.manager(), services.stream().map(each -> each.spec().restarted()).toList());
+        var _ =
+                ServiceGuard.checkRestart(
+                        call,
+                        selected.manager(),
+                        services.stream().map(each -> each.spec().restarted()).toList());
         return Execution.of(
                         call,
                         selected.services(),

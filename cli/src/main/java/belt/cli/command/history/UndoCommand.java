@@ -1,7 +1,5 @@
 package belt.cli.command.history;
 
-import java.util.stream.Stream;
-import belt.model.route.Route;
 import belt.cli.command.Call;
 import belt.cli.command.Command;
 import belt.cli.command.Execution;
@@ -20,6 +18,7 @@ import belt.model.Edit;
 import belt.model.NodeSpec;
 import belt.model.Role;
 import belt.model.ServiceSpec;
+import belt.model.route.Route;
 import belt.operations.access.api.Apis;
 import belt.operations.applications.relocation.Forecast;
 import belt.operations.diagnosis.history.DeploymentUndo;
@@ -29,6 +28,7 @@ import belt.operations.workspace.invocation.RequestProblem;
 import belt.operations.workspace.plan.PlannedChange;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// `belt undo`.
 final class UndoCommand implements Command {
@@ -95,13 +95,17 @@ final class UndoCommand implements Command {
             List<HistoryEntry> history)
             throws InterruptedException {
         if (entry.edit() instanceof Edit.OfService edit) {
-            List<Route> removedSince = history.stream()
-                    .filter(each -> each.number() > entry.number())
-                    .flatMap(each -> each.edit() instanceof Edit.OfService later ? Stream.ofNullable(later.before()) : Stream.<ServiceSpec>empty())
-                    .filter(spec -> !spec.name().equals(entry.name()))
-                    .flatMap(spec -> spec.routes().stream())
-                    .filter(Route::isProtected)
-                    .toList();
+            List<Route> removedSince =
+                    history.stream()
+                            .filter(each -> each.number() > entry.number())
+                            .flatMap(each ->
+                                    each.edit() instanceof Edit.OfService later
+                                            ? Stream.ofNullable(later.before())
+                                            : Stream.<ServiceSpec>empty())
+                            .filter(spec -> !spec.name().equals(entry.name()))
+                            .flatMap(spec -> spec.routes().stream())
+                            .filter(Route::isProtected)
+                            .toList();
             guard.expecting(removedSince).confirm(client, edit.after(), edit.before());
         }
     }

@@ -33,7 +33,8 @@ record MonitorChange(StackPlan plan, Optional<String> push, List<RuleChange> rul
                 .map(RuleChange::planned)
                 .forEach(changes::add);
         return Execution.of(call, changes)
-                .showing(call.out()::announce).deploying(deployment)
+                .showing(call.out()::announce)
+                .deploying(deployment)
                 .run(() -> {
                     // first: once the stack is gone, the command cannot be repeated
                     var kept =

@@ -1,6 +1,5 @@
 package belt.cli.command.object;
 
-import java.util.List;
 import belt.cli.command.Call;
 import belt.cli.command.Command;
 import belt.cli.command.Execution;
@@ -20,6 +19,7 @@ import belt.operations.applications.object.ObjectFile;
 import belt.operations.applications.object.ObjectPlan;
 import belt.operations.applications.object.ObjectProblem;
 import java.io.IOException;
+import java.util.List;
 
 /// `belt put`.
 final class Put implements Command {
@@ -47,7 +47,9 @@ final class Put implements Command {
         Apis apis = call.apis();
         ObjectPlan plan = ObjectPlan.of(objects, apis.manager().client());
         Deployment deployment =
-                new ApplicationsWiring(call.invocation()).deployer().check(List.of(plan.stack()), plan.forecast(apis.recentManager()));
+                new ApplicationsWiring(call.invocation())
+                        .deployer()
+                        .check(List.of(plan.stack()), plan.forecast(apis.recentManager()));
         return Execution.of(call, plan.planned())
                 .unlessUnchanged(call.out()::nothingToDo)
                 .showing(call.out()::plan)

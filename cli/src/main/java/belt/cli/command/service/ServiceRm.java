@@ -1,17 +1,14 @@
 package belt.cli.command.service;
 
-import belt.cli.command.ServiceGuard;
 import belt.cli.command.Call;
 import belt.cli.command.Command;
 import belt.cli.command.Execution;
+import belt.cli.command.ServiceGuard;
 import belt.cli.command.Spec;
 import belt.cli.output.Result;
 import belt.client.ClusterClient;
 import belt.client.ServiceSummary;
 import belt.operations.access.api.Apis;
-import belt.operations.applications.stack.ServiceStep;
-import belt.operations.applications.stack.StackPlan;
-import belt.operations.applications.stack.StackStep;
 import belt.operations.workspace.plan.PlannedChange;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,14 +31,14 @@ final class ServiceRm implements Command {
             services.add(ServiceNames.require(client, name));
         }
         var guard = ServiceGuard.forChange(call);
-        List<ServiceGuard.Change> removals = services.stream().map(each -> new ServiceGuard.Change(each.spec(), null)).toList();
+        List<ServiceGuard.Change> removals =
+                services.stream().map(each -> new ServiceGuard.Change(each.spec(), null)).toList();
         return Execution.of(
                         call,
                         services,
                         service -> PlannedChange.remove("service", service.name(), ""))
                 .binding(services.stream().map(ServiceSummary::id).toList())
-                .guarded(() ->
-                        guard.confirm(client, removals))
+                .guarded(() -> guard.confirm(client, removals))
                 .run(() -> {
                     for (int i = 0; i < services.size(); i++) {
                         guard.accepting(client).services().remove(services.get(i).id());

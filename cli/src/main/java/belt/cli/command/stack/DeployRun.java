@@ -4,7 +4,6 @@ import belt.cli.command.Call;
 import belt.cli.command.Execution;
 import belt.cli.command.LockedRun;
 import belt.cli.command.PlanReview;
-import belt.cli.command.RelocationGuard;
 import belt.cli.command.service.RouteReport;
 import belt.cli.term.Interrupts;
 import belt.core.BeltException;
@@ -82,7 +81,6 @@ public final class DeployRun {
             throws InterruptedException {
         var applications = new ApplicationsWiring(call.invocation());
         Deployment deployment = applications.deployer(logins).check(plan, stack);
-        
 
         // Consent to an unprotected route must not open ports that were left closed.
         boolean accepted = call.prompt().accepts(Risk.EXPOSE) && !deployment.opensRoutes();
@@ -106,7 +104,10 @@ public final class DeployRun {
                     ports.closeAbandoned(lock(call));
                     submission =
                             deployment
-                                    .submit(plan, deployment.relocation().reassignments(), verification)
+                                    .submit(
+                                            plan,
+                                            deployment.relocation().reassignments(),
+                                            verification)
                                     .orElse(null);
                     // Otherwise nothing happens before the wait, which saves a request.
                     if (submission != null

@@ -23,7 +23,6 @@ public final class PlanningReads {
                 Read.IMAGES,
                 Read.LEADER_FEATURES,
                 Read.RESERVED_PORTS,
-                
                 Read.resources(ImageTags.KIND, ImageTags.NAME),
                 Read.resources(OpenAdoption.KIND, stack),
                 Read.resources(StackReleases.KIND, stack));

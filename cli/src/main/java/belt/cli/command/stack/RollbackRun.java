@@ -58,7 +58,6 @@ public final class RollbackRun {
         return deployment.run(
                 execution ->
                         execution
-                                
                                 .guarded(() ->
                                         RollbackChecks.checkImages(
                                                 manager, plan, call.risks()::accept))

@@ -8,7 +8,6 @@ import belt.cli.output.Result;
 import belt.client.ClusterClient;
 import belt.model.state.StackReleases;
 import belt.operations.access.api.Apis;
-import belt.operations.applications.deploy.DeploymentPorts;
 import belt.operations.applications.stack.LiveStack;
 import belt.operations.applications.stack.StackNames;
 import belt.operations.applications.stack.StackPlan;

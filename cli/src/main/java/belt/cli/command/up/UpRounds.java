@@ -244,10 +244,10 @@ final class UpRounds {
                         NodeBundles.requireAny(call.io().environment());
                     }
                 })
-                
                 .guarded(() -> confirmAbandonedRecords(plan.steps()))
                 .guarded(() -> new DeletedData(call).showNamed(context, removed(plan.steps())))
-                .deploying(deployment, RelocationGuard::confirm).guarded(new RelocationGuard(call, plan.risks().unseen()), RelocationGuard::confirm)
+                .deploying(deployment, RelocationGuard::confirm)
+                .guarded(new RelocationGuard(call, plan.risks().unseen()), RelocationGuard::confirm)
                 .guarded(() ->
                         plan.risks()
                                 .quorumLoss()

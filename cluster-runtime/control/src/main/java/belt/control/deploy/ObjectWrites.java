@@ -1,8 +1,5 @@
 package belt.control.deploy;
 
-import belt.core.Words;
-import belt.model.PublishMode;
-import belt.model.PortConfig;
 import belt.control.allocator.IngressNetwork;
 import belt.control.image.ImagePlatforms;
 import belt.control.ops.ClaimOps;
@@ -12,8 +9,11 @@ import belt.control.ops.ServiceOps;
 import belt.control.problem.ControlProblem;
 import belt.control.wait.Failed;
 import belt.core.BeltException;
+import belt.core.Words;
 import belt.model.Network;
 import belt.model.NetworkSpec;
+import belt.model.PortConfig;
+import belt.model.PublishMode;
 import belt.model.Service;
 import belt.model.ServiceId;
 import belt.model.ServiceSpec;
@@ -63,7 +63,12 @@ public record ObjectWrites(Store store, ServiceOps services, ImagePlatforms plat
 
     /// @param ports of the routing mesh, such as `8080/tcp`
     public void releasePorts(Proposer log, ServiceId id, List<String> ports) {
-        change(log, require(id), spec -> spec.withPorts(spec.ports().stream().filter(port -> stays(port, ports)).toList()));
+        change(
+                log,
+                require(id),
+                spec ->
+                        spec.withPorts(
+                                spec.ports().stream().filter(port -> stays(port, ports)).toList()));
     }
 
     private static boolean stays(PortConfig port, List<String> released) {

@@ -3,13 +3,10 @@ package belt.control.deploy;
 import belt.control.wait.Failed;
 import belt.control.wait.JobRun;
 import belt.core.BeltException;
-import belt.core.Words;
 import belt.model.ClaimChange;
 import belt.model.ContainerReuse;
 import belt.model.Network;
 import belt.model.NetworkSpec;
-import belt.model.PortConfig;
-import belt.model.PublishMode;
 import belt.model.ServiceSpec;
 import belt.model.StoredResource;
 import belt.model.VolumeClaim;
@@ -109,7 +106,7 @@ record Steps(
             case RemoveService(var id) ->
                     ifPresent(read(view -> view.service(id)), _ -> objects.removeService(log, id));
             case ReleasePorts(var id, var ports) -> objects.releasePorts(log, id, ports);
-case RestartService(var id) ->
+            case RestartService(var id) ->
                     objects.change(log, objects.require(id), ServiceSpec::restarted);
             case RerunJob(var id) ->
                     ifPresent(

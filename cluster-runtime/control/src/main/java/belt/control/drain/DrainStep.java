@@ -435,11 +435,7 @@ final class DrainStep {
                 }
                 claims.add(
                         new ClaimChange(
-                                claim.volume(),
-                                claim.meta().version(),
-                                each.to(),
-                                null,
-                                true));
+                                claim.volume(), claim.meta().version(), each.to(), null, true));
             }
         }
         claims.forEach(change::reassign);

@@ -16,7 +16,6 @@ import belt.model.placement.LocalMount;
 import belt.model.placement.Requirements;
 import belt.model.placement.VolumeGroup;
 import belt.model.preview.Preview;
-import belt.store.Action;
 import belt.store.View;
 import java.util.ArrayList;
 import java.util.Comparator;

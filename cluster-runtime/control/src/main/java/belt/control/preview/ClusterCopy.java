@@ -1,14 +1,12 @@
 package belt.control.preview;
 
-import java.util.function.Function;
-import belt.control.volume.VolumeLocations;
-import belt.control.ops.NetworkOps;
-import belt.control.deploy.ObjectWrites;
-import belt.store.Proposer;
-import belt.control.image.ImagePlatforms;
 import belt.control.allocator.PortAllocator;
+import belt.control.deploy.ObjectWrites;
+import belt.control.image.ImagePlatforms;
+import belt.control.ops.NetworkOps;
 import belt.control.ops.ServiceOps;
 import belt.control.scheduler.TrialScheduler;
+import belt.control.volume.VolumeLocations;
 import belt.model.Availability;
 import belt.model.EngineDescription;
 import belt.model.Membership;
@@ -41,6 +39,7 @@ import belt.model.preview.Proposal;
 import belt.model.preview.Proposal.Step;
 import belt.store.Action;
 import belt.store.Entry;
+import belt.store.Proposer;
 import belt.store.SoftChange;
 import belt.store.Store;
 import belt.store.TxResult;
@@ -53,6 +52,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -63,8 +63,8 @@ final class ClusterCopy implements AutoCloseable {
 
     private final Store store;
     private final Instant now;
- private final ImagePlatforms platforms;
- private final Function<Node, Candidate> candidates;
+    private final ImagePlatforms platforms;
+    private final Function<Node, Candidate> candidates;
     private final Map<NodeId, HostFacts> joining = new HashMap<>();
     private final TrialScheduler scheduler;
     private final Set<TaskId> added = new HashSet<>();
@@ -72,8 +72,14 @@ final class ClusterCopy implements AutoCloseable {
     /// Nothing else reads or writes this store, so the view may be kept.
     private final View view;
 
-    ClusterCopy(Store original, Proposal proposal, ImagePlatforms platforms, Function<Node, Candidate> candidates, Instant now) { this.candidates = candidates;
- this.platforms = platforms;
+    ClusterCopy(
+            Store original,
+            Proposal proposal,
+            ImagePlatforms platforms,
+            Function<Node, Candidate> candidates,
+            Instant now) {
+        this.candidates = candidates;
+        this.platforms = platforms;
         this.now = now;
         store = original.copy(live -> relevantTasks(live, proposal));
         view = store.read(tables -> tables);
@@ -89,7 +95,9 @@ final class ClusterCopy implements AutoCloseable {
 
     private static Stream<Task> relevantTasks(View view, Proposal proposal) {
         if (!mayMoveTasks(proposal)
-   && proposal.specs().noneMatch(spec -> proposal.dryRun() ? !isPlain(spec) : HostGroups.appliesTo(spec))) {
+                && proposal.specs()
+                        .noneMatch(spec ->
+                                proposal.dryRun() ? !isPlain(spec) : HostGroups.appliesTo(spec))) {
             return Stream.empty();
         }
         var nodes = new HashSet<NodeId>();
@@ -98,13 +106,19 @@ final class ClusterCopy implements AutoCloseable {
             switch (step) {
                 case Step.SetNode(var id, _) -> nodes.add(id);
                 case Step.Evacuate(var id, _) -> nodes.add(id);
-default -> {}
+                default -> {}
             }
         }
-        proposal.specs().forEach(spec ->
-                view.serviceByName(spec.name())
-                        .filter(each -> !isPlain(spec) || !each.spec().task().placement().equals(spec.task().placement()))
-                        .ifPresent(each -> changed.add(each.id())));
+        proposal.specs()
+                .forEach(spec ->
+                        view.serviceByName(spec.name())
+                                .filter(each ->
+                                        !isPlain(spec)
+                                                || !each.spec()
+                                                        .task()
+                                                        .placement()
+                                                        .equals(spec.task().placement()))
+                                .ifPresent(each -> changed.add(each.id())));
         Stream<Task> ofServices =
                 view.services().stream()
                         .filter(each -> changed.contains(each.id()) || !isPlain(each.spec()))
@@ -124,10 +138,16 @@ default -> {}
         return proposal.intent() == Proposal.Intent.PLACEMENT
                 || proposal.reassignsClaims()
                 || proposal.specs().anyMatch(spec -> new ServiceVolumes(spec).keepsData())
-                || proposal.steps().stream().anyMatch(step -> switch (step) {
-                    case Step.PutService _, Step.RemoveService _, Step.Deploy _, Step.MoveVolume _ -> false;
-                    default -> true;
-                });
+                || proposal.steps().stream()
+                        .anyMatch(step ->
+                                switch (step) {
+                                    case Step.PutService _,
+                                            Step.RemoveService _,
+                                            Step.Deploy _,
+                                            Step.MoveVolume _ ->
+                                            false;
+                                    default -> true;
+                                });
     }
 
     /// Whether the tasks of a service are in nobody's way and tied to nothing: where one fits, all do.
@@ -192,7 +212,8 @@ default -> {}
 
     /// The leader's rules for requests, applied to the copy.
     ObjectWrites objects() {
-        return new ObjectWrites(store, new ServiceOps(store, log(), PortAllocator::choose, () -> now), platforms);
+        return new ObjectWrites(
+                store, new ServiceOps(store, log(), PortAllocator::choose, () -> now), platforms);
     }
 
     NetworkOps networks() {
@@ -200,8 +221,14 @@ default -> {}
     }
 
     void claim(String volume, NodeId id) {
-        view.node(id).ifPresent(node -> apply(new Action.PutClaim(
-                VolumeClaim.of(volume, node).adoptingAs(VolumeLocations.newIdentity(view, volume)), Action.ANY_VERSION)));
+        view.node(id)
+                .ifPresent(node ->
+                        apply(
+                                new Action.PutClaim(
+                                        VolumeClaim.of(volume, node)
+                                                .adoptingAs(
+                                                        VolumeLocations.newIdentity(view, volume)),
+                                        Action.ANY_VERSION)));
     }
 
     List<Task> liveTasks(Service service) {

@@ -82,7 +82,8 @@ final class FirstNodes {
     }
 
     private void add(Division division) {
-        List<String> together = division.together().stream().map(each -> each.spec().name()).toList();
+        List<String> together =
+                division.together().stream().map(each -> each.spec().name()).toList();
         together.forEach(name -> homes.put(name, division.node()));
         if (!together.isEmpty()) {
             Node node = copy.node(division.node());
@@ -108,8 +109,11 @@ final class FirstNodes {
                                         .findFirst()
                                         .map(volume ->
                                                 "its data is on another node. To move it, run: belt volume move "
-                                                        + volume + " " + host)
-                                        .orElse("its placement constraints or platform exclude that node")));
+                                                        + volume
+                                                        + " "
+                                                        + host)
+                                        .orElse(
+                                                "its placement constraints or platform exclude that node")));
     }
 
     private Optional<NodeId> findHolder(String volume) {
@@ -154,7 +158,8 @@ final class FirstNodes {
             copy.stop(copy.liveTasks(service));
             boolean counts = Demand.of(each.service(), each.spec()).needsRoom();
             tasks.addAll(
-                    Collections.nCopies(Math.clamp(each.maxTasks(), 1, counts ? MAX_TASKS : 1), service));
+                    Collections.nCopies(
+                            Math.clamp(each.maxTasks(), 1, counts ? MAX_TASKS : 1), service));
         }
         Map<NodeId, Long> held =
                 view.claims().stream()
@@ -185,12 +190,12 @@ final class FirstNodes {
     DeploymentStep applyTo(DeploymentStep step) {
         return switch (step) {
             case DeploymentStep.CreateService(var spec)
-            when homes.get(spec.name()) instanceof NodeId node
-                    && spec.settings().firstNode().isEmpty() ->
+                    when homes.get(spec.name()) instanceof NodeId node
+                            && spec.settings().firstNode().isEmpty() ->
                     new DeploymentStep.CreateService(
                             spec.withSettings(spec.settings().withFirstNode(node.value())));
             case DeploymentStep.PlaceClaim(var volume)
-            when claims.get(volume) instanceof NodeId node ->
+                    when claims.get(volume) instanceof NodeId node ->
                     new DeploymentStep.ReserveClaim(volume, node, false);
             default -> step;
         };

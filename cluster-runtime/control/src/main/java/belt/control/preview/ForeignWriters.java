@@ -1,8 +1,8 @@
 package belt.control.preview;
 
-import belt.core.StackLabel;
-import belt.core.ClaimLabel;
 import belt.control.update.WriterCheck;
+import belt.core.ClaimLabel;
+import belt.core.StackLabel;
 import belt.model.Node;
 import belt.model.NodeId;
 import belt.model.NodeVolumes;
@@ -54,7 +54,8 @@ final class ForeignWriters {
                 nodes.add(node);
             }
         });
-        if (!users.stream().allMatch(each -> claims.keySet().containsAll(each.volumes().listed()))) {
+        if (!users.stream()
+                .allMatch(each -> claims.keySet().containsAll(each.volumes().listed()))) {
             addPossibleHolders(view);
         }
     }
@@ -69,7 +70,7 @@ final class ForeignWriters {
     private boolean startsTasks(ServiceSpec wanted) {
         ServiceSpec live = changes.current().get(wanted.name());
         return live == null
-                || !live.task().equals(wanted.task())
+                || !live.task().equals(wanted.withImageOf(live).withRestartOf(live).task())
                 || live.stopped()
                 || wanted.runState().isStartOf(live.runState())
                 || new ServiceVolumes(live).maxTasks() < new ServiceVolumes(wanted).maxTasks();
@@ -101,7 +102,8 @@ final class ForeignWriters {
                             service,
                             volume -> service.needs(volume) && isClaimedOn(volume, node.id()))) {
                 if (!isStopped(writer)
-                        && WriterCheck.excludesOthers(changes.current().values().stream(), writer)) {
+                        && WriterCheck.excludesOthers(
+                                changes.current().values().stream(), writer)) {
                     findings.add(
                             describe(
                                     user,
@@ -141,7 +143,11 @@ final class ForeignWriters {
         String allowance =
                 user.volumes().spec().labels().containsKey(StackLabel.NAME)
                         ? "set x-belt: {overlap: true} on the volume"
-                        : "add the label " + ClaimLabel.OVERLAP + "=" + writer.source() + " to the service";
+                        : "add the label "
+                                + ClaimLabel.OVERLAP
+                                + "="
+                                + writer.source()
+                                + " to the service";
         return Finding.refusal(
                 Finding.Kind.FOREIGN_WRITER,
                 "service " + service + " cannot start: " + writer.describe(node),

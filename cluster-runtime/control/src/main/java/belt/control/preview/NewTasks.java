@@ -74,7 +74,9 @@ final class NewTasks {
                             : List.of());
         }
         List<Task> live =
-                copy.liveTasks(service).stream().sorted(Comparator.comparingLong(Task::slot)).toList();
+                copy.liveTasks(service).stream()
+                        .sorted(Comparator.comparingLong(Task::slot))
+                        .toList();
         if (spec.global()) {
             return replaces ? startEverywhere(service, live) : new Started(service, 0, List.of());
         }
@@ -97,7 +99,8 @@ final class NewTasks {
         List<TaskId> tried =
                 copy.usableNodes().stream()
                         .filter(node ->
-                                runsNow(service.spec()) && requirements.permits(copy.candidate(node)))
+                                runsNow(service.spec())
+                                        && requirements.permits(copy.candidate(node)))
                         .limit(Math.max(1, left))
                         .map(node -> copy.addTask(service, 0, node.id()))
                         .toList();

@@ -36,7 +36,8 @@ final class NodeChecks {
                 view.nodes().stream()
                         .filter(node ->
                                 writers.nodes().contains(node.id())
-                                        || (checksPorts && node.status().state() == NodeState.READY))
+                                        || (checksPorts
+                                                && node.status().state() == NodeState.READY))
                         .sorted(
                                 Comparator.comparing(
                                         node -> node.description().hostname(),

@@ -1,6 +1,5 @@
 package belt.control.preview;
 
-import belt.model.route.ProxyLabels;
 import belt.model.Availability;
 import belt.model.Node;
 import belt.model.NodeId;
@@ -12,6 +11,7 @@ import belt.model.ServiceSpec;
 import belt.model.placement.Candidate;
 import belt.model.preview.Finding;
 import belt.model.preview.ServiceChanges;
+import belt.model.route.ProxyLabels;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -84,11 +84,18 @@ final class PortsInUse {
     private static List<Need> needs(ServiceSpec spec) {
         var needs = new ArrayList<Need>();
         for (PortConfig port : spec.ports()) {
-            needs.add(new Need("", port.published(), port.protocol(), port.mode() != PublishMode.HOST));
+            needs.add(
+                    new Need(
+                            "",
+                            port.published(),
+                            port.protocol(),
+                            port.mode() != PublishMode.HOST));
         }
         spec.privatePorts()
                 .forEach(port ->
-                        needs.add(new Need(port.address(), port.published(), port.protocol(), false)));
+                        needs.add(
+                                new Need(
+                                        port.address(), port.published(), port.protocol(), false)));
         if (!spec.routes().isEmpty()) {
             ProxyLabels.PORTS.forEach(port -> needs.add(new Need("", port, Protocol.TCP, true)));
         }

@@ -1,14 +1,8 @@
 package belt.control.preview;
 
-import java.util.stream.Stream;
-import belt.model.deploy.request.DeploymentStep;
-import belt.model.preview.ServiceChanges;
-import belt.control.ops.ServiceClaims;
 import belt.control.volume.BindVolumes;
 import belt.control.volume.VolumeLocations;
 import belt.model.Availability;
-import belt.model.Meta;
-import belt.model.NetworkAttachmentConfig;
 import belt.model.Node;
 import belt.model.NodeId;
 import belt.model.NodeSpec;
@@ -18,13 +12,13 @@ import belt.model.ServiceId;
 import belt.model.ServiceSpec;
 import belt.model.ServiceVolumes;
 import belt.model.Task;
+import belt.model.deploy.request.DeploymentStep;
 import belt.model.placement.Requirements;
-import belt.model.preview.Finding;
 import belt.model.preview.Preview;
 import belt.model.preview.Proposal;
 import belt.model.preview.Proposal.Fate;
 import belt.model.preview.Proposal.Step;
-import belt.store.Action;
+import belt.model.preview.ServiceChanges;
 import belt.store.View;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -34,7 +28,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.Stream;
 
 /// Makes the steps of one proposal in a {@link ClusterCopy}. A step for a node or service that is gone has no effect.
 final class PreviewRun {
@@ -45,16 +39,21 @@ final class PreviewRun {
     private final ClaimPolicy claims;
     private final Evictions evictions;
     private final ServiceChanges changes;
- private final TrialWrites writes;
- private final FirstNodes firstNodes;
- private final boolean movesTasks;
+    private final TrialWrites writes;
+    private final FirstNodes firstNodes;
+    private final boolean movesTasks;
 
     // since the tasks last moved
     private final Set<NodeId> affected = new LinkedHashSet<>();
     private final Set<NodeId> opened = new LinkedHashSet<>();
     private final Map<NodeId, Fate> evacuated = new LinkedHashMap<>();
 
-    PreviewRun(ClusterCopy copy, Proposal proposal, ServiceChanges changes, TrialWrites writes, FirstNodes firstNodes) {
+    PreviewRun(
+            ClusterCopy copy,
+            Proposal proposal,
+            ServiceChanges changes,
+            TrialWrites writes,
+            FirstNodes firstNodes) {
         this.copy = copy;
         this.proposal = proposal;
         this.changes = changes;
@@ -71,16 +70,17 @@ final class PreviewRun {
     void apply(Step step) {
         switch (step) {
             case Step.PutService(var spec, var write) -> {
-                Service before = write == Proposal.Write.CREATE ? null : view.serviceByName(spec.name()).orElse(null);
+                Service before =
+                        write == Proposal.Write.CREATE
+                                ? null
+                                : view.serviceByName(spec.name()).orElse(null);
                 writes.put(before, spec, write);
                 noteAffected(spec);
             }
             case Step.Deploy deploy -> deploy.steps().forEach(this::apply);
             case Step.MoveVolume _ -> {}
-            case Step.RemoveService(var name) ->
-                    view.serviceByName(name).ifPresent(writes::remove);
-            case Step.ReleaseClaim(var volume) ->
-                    writes.release(volume);
+            case Step.RemoveService(var name) -> view.serviceByName(name).ifPresent(writes::remove);
+            case Step.ReleaseClaim(var volume) -> writes.release(volume);
             case Step.RestoreVolume(var volume) -> {
                 data.recreate(volume);
                 view.claim(volume).ifPresent(copy::forget);
@@ -109,11 +109,24 @@ final class PreviewRun {
         }
         var findings = new ArrayList<>(chooseNodes().findings());
         if (proposal.dryRun() && !proposal.provisional()) {
-            Set<String> stranded = evictions.stranded().stream().map(Preview.Stranded::service).collect(Collectors.toSet());
-            findings.addAll(new NewTasks(copy, changes.current())
-                    .place(deployed().filter(each -> !stranded.contains(each.spec().name())).toList()));
+            Set<String> stranded =
+                    evictions.stranded().stream()
+                            .map(Preview.Stranded::service)
+                            .collect(Collectors.toSet());
+            findings.addAll(
+                    new NewTasks(copy, changes.current())
+                            .place(
+                                    deployed()
+                                            .filter(each -> !stranded.contains(each.spec().name()))
+                                            .toList()));
         }
-        return new Preview(data.left(), evictions.stranded(), claims.reassignments(), claims.conflicts(), data.disks(), findings);
+        return new Preview(
+                data.left(),
+                evictions.stranded(),
+                claims.reassignments(),
+                claims.conflicts(),
+                data.disks(),
+                findings);
     }
 
     /// The part of {@link #forecast} that a confirmed deployment needs.
@@ -122,11 +135,15 @@ final class PreviewRun {
             return Preview.NONE;
         }
         firstNodes.choose(deployed().toList());
-        return Preview.NONE.withFindings(changes.background().declared() ? firstNodes.warnings() : List.of());
+        return Preview.NONE.withFindings(
+                changes.background().declared() ? firstNodes.warnings() : List.of());
     }
 
     private Stream<Service> deployed() {
-        return changes.stored().stream().map(ServiceSpec::name).distinct().flatMap(name -> view.serviceByName(name).stream());
+        return changes.stored().stream()
+                .map(ServiceSpec::name)
+                .distinct()
+                .flatMap(name -> view.serviceByName(name).stream());
     }
 
     /// Notes the nodes that a stored spec may have to leave.

@@ -1,10 +1,10 @@
 package belt.control.preview;
 
-import belt.model.Node;
-import belt.model.placement.Candidate;
 import belt.control.image.ImagePlatforms;
 import belt.control.update.WriterCheck.Survey;
+import belt.model.Node;
 import belt.model.deploy.request.DeploymentRequest;
+import belt.model.placement.Candidate;
 import belt.model.preview.ConfirmedDeployment;
 import belt.model.preview.ConfirmedDeployment.Receipt;
 import belt.model.preview.Finding;
@@ -30,10 +30,17 @@ public final class Previews {
     private final InstantSource clock;
     private final ImagePlatforms platforms;
     private final Survey survey;
- private final Function<Node, Candidate> candidates;
+    private final Function<Node, Candidate> candidates;
     private final ReentrantLock turn = new ReentrantLock(true);
 
-    public Previews(Store store, InstantSource clock, ImagePlatforms platforms, Survey survey, Function<Node, Candidate> candidates) { this.candidates = candidates; this.store = store;
+    public Previews(
+            Store store,
+            InstantSource clock,
+            ImagePlatforms platforms,
+            Survey survey,
+            Function<Node, Candidate> candidates) {
+        this.candidates = candidates;
+        this.store = store;
         this.clock = clock;
         this.platforms = platforms;
         this.survey = survey;
@@ -48,7 +55,8 @@ public final class Previews {
 
     /// The risks that {@link #of} names, for a write that is about to be made.
     public List<Finding> risks(Proposal proposal) throws InterruptedException {
-        return store.read(view -> new ServiceRisks(view, ServiceChanges.of(proposal, view.services())))
+        return store.read(view ->
+                        new ServiceRisks(view, ServiceChanges.of(proposal, view.services())))
                 .find(survey);
     }
 
@@ -62,12 +70,14 @@ public final class Previews {
         var receipt =
                 new Receipt(
                         trial.findings().stream()
-                                .filter(each -> !each.isRisk() || !accepted.containsAll(each.subjects()))
+                                .filter(each ->
+                                        !each.isRisk() || !accepted.containsAll(each.subjects()))
                                 .toList());
         if (receipt.isStored()) {
             DeploymentRequest request = deployment.request();
             submit.accept(
-                    request.withSteps(request.steps().stream().map(trial.firstNodes()::applyTo).toList()));
+                    request.withSteps(
+                            request.steps().stream().map(trial.firstNodes()::applyTo).toList()));
         }
         return receipt;
     }
@@ -84,7 +94,13 @@ public final class Previews {
             risks = new ServiceRisks(copy.view(), changes);
             checks = new NodeChecks(copy.view(), proposal, changes);
             firstNodes = new FirstNodes(copy);
-            var run = new PreviewRun(copy, proposal, changes, new TrialWrites(copy, proposal, trusted), firstNodes);
+            var run =
+                    new PreviewRun(
+                            copy,
+                            proposal,
+                            changes,
+                            new TrialWrites(copy, proposal, trusted),
+                            firstNodes);
             proposal.steps().forEach(run::apply);
             preview = finish.apply(run);
         } finally {

@@ -1,8 +1,8 @@
 package belt.control.preview;
 
-import belt.control.problem.ControlProblem;
 import belt.control.deploy.ObjectWrites;
 import belt.control.ops.ServiceClaims;
+import belt.control.problem.ControlProblem;
 import belt.core.BeltException;
 import belt.model.FileKind;
 import belt.model.Meta;
@@ -12,7 +12,6 @@ import belt.model.NodeId;
 import belt.model.Service;
 import belt.model.ServiceId;
 import belt.model.ServiceSpec;
-import belt.model.VolumeClaim;
 import belt.model.deploy.request.DeploymentStep;
 import belt.model.preview.Proposal;
 import belt.store.Action;
@@ -74,11 +73,10 @@ final class TrialWrites {
         switch (step) {
             case DeploymentStep.CreateService(var spec) ->
                     store(spec, () -> objects.create(copy.log(), spec));
-            case DeploymentStep.UpdateService(var id, var spec)
-            when view.service(id).isPresent() ->
+            case DeploymentStep.UpdateService(var id, var spec) when view.service(id).isPresent() ->
                     store(spec, () -> objects.update(copy.log(), id, spec));
-            case DeploymentStep.ReleasePorts(var id, var ports)
-            when view.service(id).isPresent() -> objects.releasePorts(copy.log(), id, ports);
+            case DeploymentStep.ReleasePorts(var id, var ports) when view.service(id).isPresent() ->
+                    objects.releasePorts(copy.log(), id, ports);
             case DeploymentStep.RemoveService(var id) -> view.service(id).ifPresent(this::remove);
             case DeploymentStep.CreateNetwork(var spec) -> create(spec);
             case DeploymentStep.RemoveNetwork _,
@@ -86,10 +84,11 @@ final class TrialWrites {
                     DeploymentStep.BeginAdoption _ ->
                     freesNetworks = true;
             case DeploymentStep.CreateFile(var spec) -> objects.files(copy.log()).create(spec);
-            // As with Docker, a file that is in use does not keep the rest of a stack from being removed.
+            // As with Docker, a file that is in use does not keep the rest of a stack from being
+            // removed.
             case DeploymentStep.RemoveFile(var id) -> copy.apply(new Action.RemoveFile(id));
-            case DeploymentStep.ReserveClaim claim
-            when view.claim(claim.volume()).isEmpty() -> copy.claim(claim.volume(), claim.node());
+            case DeploymentStep.ReserveClaim claim when view.claim(claim.volume()).isEmpty() ->
+                    copy.claim(claim.volume(), claim.node());
             case DeploymentStep.ReassignClaims(var volumes, _, NodeId to) ->
                     volumes.forEach(volume -> copy.claim(volume, to));
             case DeploymentStep.ReleaseClaim(var volume) -> release(volume);
@@ -149,7 +148,14 @@ final class TrialWrites {
                         .orElseGet(() ->
                                 new Service(
                                         new ServiceId("proposed " + spec.name()),
-                                        Meta.NEW, spec, 0, null, 0, List.of(), null, 0));
+                                        Meta.NEW,
+                                        spec,
+                                        0,
+                                        null,
+                                        0,
+                                        List.of(),
+                                        null,
+                                        0));
         ServiceClaims.released(view, after).forEach(copy::apply);
         copy.apply(new Action.PutService(after, Action.ANY_VERSION));
     }

@@ -1,10 +1,10 @@
 package belt.control.scheduler;
 
-import belt.model.Role;
 import belt.control.volume.VolumeLocations;
 import belt.model.Mount;
 import belt.model.Node;
 import belt.model.NodeId;
+import belt.model.Role;
 import belt.model.Service;
 import belt.model.ServiceId;
 import belt.model.ServiceSpec;
@@ -178,10 +178,11 @@ final class GroupPlaces {
             Stream.ofNullable(member.node()).map(NodeId::new).forEach(occupied::add);
         }
         return HostGroup.choose(members, hosts(occupied, -1))
-                .map(host -> new TrialScheduler.Division(
-                        new NodeId(host.key()),
-                        members.stream().filter(each -> each.canJoin(host)).toList(),
-                        members.stream().filter(each -> !each.canJoin(host)).toList()));
+                .map(host ->
+                        new TrialScheduler.Division(
+                                new NodeId(host.key()),
+                                members.stream().filter(each -> each.canJoin(host)).toList(),
+                                members.stream().filter(each -> !each.canJoin(host)).toList()));
     }
 
     private static List<Task> tasksIn(View view, Service service, long slot) {
@@ -243,7 +244,10 @@ final class GroupPlaces {
                             node.id().value(),
                             table.candidate(index).withAvailable(available),
                             () -> table.capacity(index),
-                            index == preferred ? -1 : 2L * table.tasks(index) + (node.role() == Role.MANAGER ? 1 : 0)));
+                            index == preferred
+                                    ? -1
+                                    : 2L * table.tasks(index)
+                                            + (node.role() == Role.MANAGER ? 1 : 0)));
         });
         return hosts;
     }

@@ -45,7 +45,9 @@ public final class Scheduler implements ControlLoop {
             InstantSource clock,
             TaskMoves moves,
             Replacements replacements,
-            LongAdder placements, Function<Node, Candidate> candidates) { this(outbox, clock, moves, replacements, placements, candidates, ReasonLog::new);
+            LongAdder placements,
+            Function<Node, Candidate> candidates) {
+        this(outbox, clock, moves, replacements, placements, candidates, ReasonLog::new);
     }
 
     /// For a {@link TrialScheduler}.

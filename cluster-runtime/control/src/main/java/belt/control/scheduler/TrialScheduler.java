@@ -1,12 +1,12 @@
 package belt.control.scheduler;
 
-import belt.model.VolumeClaim;
 import belt.control.loop.Outbox;
 import belt.model.Node;
 import belt.model.NodeFit;
 import belt.model.NodeId;
 import belt.model.Service;
 import belt.model.ServiceSpec;
+import belt.model.VolumeClaim;
 import belt.model.placement.Candidate;
 import belt.model.placement.HostGroup;
 import belt.model.placement.HostGroups;
@@ -34,7 +34,8 @@ public final class TrialScheduler implements AutoCloseable {
     /// The node of a {@link HostGroup}.
     ///
     /// @param apart the members that their data or constraints keep from it
-    public record Division(NodeId node, List<HostGroup.Member> together, List<HostGroup.Member> apart) {}
+    public record Division(
+            NodeId node, List<HostGroup.Member> together, List<HostGroup.Member> apart) {}
 
     private final Store store;
     private final Outbox outbox = new Outbox(this::commit);
@@ -94,7 +95,8 @@ public final class TrialScheduler implements AutoCloseable {
     /// Keeps room on a node for one task of each entry until the next {@link #run}, or for none if one does not fit.
     public boolean reserve(List<Service> services, NodeId node) {
         observe();
-        SchedulerState state = scheduler.requireState(); NodeTable table = state.table();
+        SchedulerState state = scheduler.requireState();
+        NodeTable table = state.table();
         int index = table.indexOf(node);
         int before = reservations.size();
         for (Service service : services) {
@@ -153,12 +155,15 @@ public final class TrialScheduler implements AutoCloseable {
     public Optional<Division> divide(HostGroup group) {
         observe();
         SchedulerState state = scheduler.requireState();
-        return store.read(view -> new GroupPlaces(state.table(), state.nodeUsage()).divide(view, group));
+        return store.read(
+                view -> new GroupPlaces(state.table(), state.nodeUsage()).divide(view, group));
     }
 
     /// The node on which the volumes of a slot's task are claimed, or would be.
     public Optional<NodeId> findDataNode(ServiceSpec spec, long slot) {
-        return store.read(view -> ClaimedPlace.of(view, spec, slot)).claims().stream().findFirst().map(VolumeClaim::node);
+        return store.read(view -> ClaimedPlace.of(view, spec, slot)).claims().stream()
+                .findFirst()
+                .map(VolumeClaim::node);
     }
 
     private Need acquire(Service service) {

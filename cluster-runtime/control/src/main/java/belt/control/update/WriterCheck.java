@@ -1,23 +1,22 @@
 package belt.control.update;
 
-import java.util.stream.Stream;
-import belt.model.Service;
 import belt.control.slot.ImagePreparer;
 import belt.model.NodeId;
 import belt.model.NodeVolumes;
+import belt.model.Service;
 import belt.model.ServiceSpec;
 import belt.model.ServiceVolumes;
 import belt.model.TaskVolume;
 import belt.model.VolumeWriter;
 import belt.model.VolumeWriters;
 import belt.store.Store;
-import belt.store.View;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.stream.Stream;
 
 /// Keeps an update from stopping a task whose replacement the node would reject under the rule of {@link VolumeWriters}. The check follows
 /// the pull, which can take minutes.
@@ -63,7 +62,10 @@ public record WriterCheck(ImagePreparer images, Store store, Survey survey, Exec
         }
         return writers.foreignTo(service, claimed::contains).stream()
                 .filter(writer -> !writers.sharedBefore(service, writer))
-                .filter(writer -> store.read(view -> excludesOthers(view.services().stream().map(Service::spec), writer)))
+                .filter(writer ->
+                        store.read(view ->
+                                excludesOthers(
+                                        view.services().stream().map(Service::spec), writer)))
                 .<Result>map(Result.VolumeInUse::new)
                 .findFirst()
                 .orElseGet(Result.Ready::new);
@@ -73,6 +75,7 @@ public record WriterCheck(ImagePreparer images, Store store, Survey survey, Exec
     public static boolean excludesOthers(Stream<ServiceSpec> services, VolumeWriter writer) {
         return !writer.task()
                 || services.filter(each -> each.name().equals(writer.service()))
-                        .anyMatch(each -> new ServiceVolumes(each).excludesOthersFrom(writer.source()));
+                        .anyMatch(each ->
+                                new ServiceVolumes(each).excludesOthersFrom(writer.source()));
     }
 }

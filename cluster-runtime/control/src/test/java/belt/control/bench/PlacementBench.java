@@ -1,6 +1,5 @@
 package belt.control.bench;
 
-import belt.model.placement.Candidate;
 import belt.control.FakeClock;
 import belt.control.FakeLog;
 import belt.control.Specs;
@@ -17,6 +16,7 @@ import belt.model.NodeStatus;
 import belt.model.Resources;
 import belt.model.Service;
 import belt.model.ServiceSpec;
+import belt.model.placement.Candidate;
 import belt.store.Action;
 import belt.store.SoftChange;
 import belt.store.Store;
@@ -68,7 +68,8 @@ public final class PlacementBench {
                                 clock,
                                 new TaskMoves(),
                                 new Replacements(),
-                                new LongAdder(), Candidate::of),
+                                new LongAdder(),
+                                Candidate::of),
                         second,
                         store,
                         clock);

@@ -73,11 +73,9 @@ class HistoryTest {
         long version =
                 cluster.store.read(view -> view.claim("data")).orElseThrow().meta().version();
         try (var _ = ADA.begin()) {
-            
+
             claims.put(
-                    List.of(
-                            new ClaimChange(
-                                    "data", version, node.id(), first.nextCopy(), false)));
+                    List.of(new ClaimChange("data", version, node.id(), first.nextCopy(), false)));
         }
         assertThat(history())
                 .extracting(PastChange::edit)

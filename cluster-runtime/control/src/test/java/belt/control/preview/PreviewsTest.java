@@ -1,24 +1,13 @@
 package belt.control.preview;
 
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import java.util.Optional;
-import belt.model.placement.Candidate;
-import belt.model.preview.Finding;
-import belt.model.NetworkSpec;
-import belt.control.ops.NetworkOps;
-import belt.model.NetworkAttachmentConfig;
-import belt.model.preview.ConfirmedDeployment;
-import belt.model.deploy.TimeLimit;
-import belt.model.deploy.DeploymentKind;
-import belt.model.deploy.request.DeploymentRequest;
-import belt.model.deploy.request.DeploymentStep;
-import belt.model.preview.Background;
-import belt.control.image.ImagePlatforms;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
 import belt.control.Specs;
 import belt.control.SteppedCluster;
+import belt.control.image.ImagePlatforms;
+import belt.control.ops.NetworkOps;
 import belt.core.ClaimLabel;
 import belt.core.StackLabel;
 import belt.model.Availability;
@@ -26,25 +15,37 @@ import belt.model.Dialect;
 import belt.model.LocalVolume;
 import belt.model.Membership;
 import belt.model.Mount;
+import belt.model.NetworkAttachmentConfig;
+import belt.model.NetworkSpec;
 import belt.model.NodeId;
 import belt.model.NodeVolumes;
 import belt.model.Resources;
 import belt.model.Role;
 import belt.model.ServiceId;
 import belt.model.ServiceSpec;
+import belt.model.deploy.DeploymentKind;
+import belt.model.deploy.TimeLimit;
+import belt.model.deploy.request.DeploymentRequest;
+import belt.model.deploy.request.DeploymentStep;
+import belt.model.placement.Candidate;
 import belt.model.placement.HostFacts;
 import belt.model.placement.LocalMount;
+import belt.model.preview.Background;
+import belt.model.preview.ConfirmedDeployment;
+import belt.model.preview.Finding;
 import belt.model.preview.Preview;
 import belt.model.preview.Preview.Cause;
 import belt.model.preview.Proposal;
 import belt.model.preview.Proposal.Fate;
 import belt.model.preview.Proposal.Step;
+import belt.pki.ClusterCa;
 import belt.store.Action;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Random;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
@@ -57,7 +58,13 @@ class PreviewsTest {
     private static final long MIB = 1 << 20;
 
     private final SteppedCluster cluster = new SteppedCluster();
-    private final Previews previews = new Previews(cluster.store, cluster.clock, new ImagePlatforms(_ -> Optional.empty()), _ -> Map.of(), Candidate::of);
+    private final Previews previews =
+            new Previews(
+                    cluster.store,
+                    cluster.clock,
+                    new ImagePlatforms(_ -> Optional.empty()),
+                    _ -> Map.of(),
+                    Candidate::of);
     private final List<NodeId> nodes = new ArrayList<>();
 
     private void start(long... memoryMiB) {
@@ -72,6 +79,10 @@ class PreviewsTest {
         }
         cluster.lead();
         cluster.settle();
+    }
+
+    private void found() {
+        cluster.propose(new Action.PutCluster(Specs.cluster(ClusterCa.create(cluster.clock)), 0));
     }
 
     private ServiceId create(ServiceSpec spec) {
@@ -106,11 +117,25 @@ class PreviewsTest {
     }
 
     private static Proposal placement(List<Step> steps, boolean movesVolumes) {
-        return new Proposal(steps, movesVolumes, false, Proposal.Intent.PLACEMENT, Background.NONE, false, false);
+        return new Proposal(
+                steps,
+                movesVolumes,
+                false,
+                Proposal.Intent.PLACEMENT,
+                Background.NONE,
+                false,
+                false);
     }
 
     private static Proposal dryRun(List<DeploymentStep> steps, boolean provisional) {
-        return new Proposal(List.of(new Step.Deploy("shop", null, steps)), false, false, Proposal.Intent.CHANGE, Background.NONE, true, provisional);
+        return new Proposal(
+                List.of(new Step.Deploy("shop", null, steps)),
+                false,
+                false,
+                Proposal.Intent.CHANGE,
+                Background.NONE,
+                true,
+                provisional);
     }
 
     private List<Object> state() {
@@ -217,8 +242,7 @@ class PreviewsTest {
         assertThat(preview(new Step.Evacuate(holder, Fate.RETURNS)).stranded())
                 .extracting(Preview.Stranded::cause)
                 .containsExactly(Cause.RETURN);
-        assertThat(preview(placement(drain, true)))
-                .isEqualTo(Preview.NONE);
+        assertThat(preview(placement(drain, true))).isEqualTo(Preview.NONE);
     }
 
     @ParameterizedTest
@@ -231,15 +255,23 @@ class PreviewsTest {
         ServiceSpec wanted = reserving("web", random.nextInt(1, 16), 100L * random.nextInt(2, 5));
         boolean recreates = random.nextBoolean();
 
-        Preview preview = preview(dryRun(recreates
-                ? List.of(new DeploymentStep.RemoveService(web), new DeploymentStep.CreateService(wanted))
-                : List.of(new DeploymentStep.UpdateService(web, wanted)), false));
+        Preview preview =
+                preview(
+                        dryRun(
+                                recreates
+                                        ? List.of(
+                                                new DeploymentStep.RemoveService(web),
+                                                new DeploymentStep.CreateService(wanted))
+                                        : List.of(new DeploymentStep.UpdateService(web, wanted)),
+                                false));
 
         // A rolling update would stop at the first task that finds no node.
         cluster.remove(web);
         cluster.pass(RESTART);
         create(wanted);
-        assertThat(preview.findings().stream().map(each -> Long.valueOf(each.text().replaceFirst(" .*", ""))))
+        assertThat(
+                        preview.findings().stream()
+                                .map(each -> Long.valueOf(each.text().replaceFirst(" .*", ""))))
                 .isEqualTo(pending() == 0 ? List.of() : List.of(pending()));
     }
 
@@ -247,28 +279,58 @@ class PreviewsTest {
     void aSharedVolumeGoesToANodeThatSuitsAllOfItsServices() throws InterruptedException {
         start(500, 2000, 500);
         ServiceSpec reader = database().withName("reader").withLabel(ClaimLabel.OVERLAP, "rows");
-        List<DeploymentStep> steps = List.of(
-                new DeploymentStep.PlaceClaim("rows"),
-                new DeploymentStep.CreateService(reader),
-                new DeploymentStep.CreateService(reader.withName("large").changeTask(task -> task.withReservations(Resources.NONE.withMemoryBytes(1000 * MIB)))));
-        var request = new DeploymentRequest("d1", "shop", DeploymentKind.DEPLOYMENT, null, List.of(), steps, List.of(), new TimeLimit(RESTART, false));
+        List<DeploymentStep> steps =
+                List.of(
+                        new DeploymentStep.PlaceClaim("rows"),
+                        new DeploymentStep.CreateService(reader),
+                        new DeploymentStep.CreateService(
+                                reader.withName("large")
+                                        .changeTask(task ->
+                                                task.withReservations(
+                                                        Resources.NONE.withMemoryBytes(
+                                                                1000 * MIB)))));
+        var request =
+                new DeploymentRequest(
+                        "d1",
+                        "shop",
+                        DeploymentKind.DEPLOYMENT,
+                        null,
+                        List.of(),
+                        steps,
+                        List.of(),
+                        new TimeLimit(RESTART, false));
         var stored = new ArrayList<DeploymentStep>();
 
         assertThat(preview(dryRun(steps, false))).isEqualTo(Preview.NONE);
-        previews.admit(new ConfirmedDeployment(request, Background.NONE, List.of()), each -> stored.addAll(each.steps()));
+        previews.admit(
+                new ConfirmedDeployment(request, Background.NONE, List.of()),
+                each -> stored.addAll(each.steps()));
 
-        assertThat(stored.getFirst()).isEqualTo(new DeploymentStep.ReserveClaim("rows", nodes.get(1), false));
+        assertThat(stored.getFirst())
+                .isEqualTo(new DeploymentStep.ReserveClaim("rows", nodes.get(1), false));
     }
 
     @Test
     void onlyAClientThatMayDeployLearnsWhyASecretDoesNotSuitARoute() throws InterruptedException {
         start(1000);
-        List<DeploymentStep> steps = List.of(new DeploymentStep.CreateService(
-                Specs.replicated("web", 0).withLabel("belt.route.1.host", "shop.test").withLabel("belt.route.1.port", "80").withLabel("belt.route.1.basic_auth", "users")
-                   .changeTask(task -> task.withNetworks(List.of(new NetworkAttachmentConfig("front", List.of(), Map.of()))))));
+        found();
+        List<DeploymentStep> steps =
+                List.of(
+                        new DeploymentStep.CreateService(
+                                Specs.replicated("web", 0)
+                                        .withLabel("belt.route.1.host", "shop.test")
+                                        .withLabel("belt.route.1.port", "80")
+                                        .withLabel("belt.route.1.basic_auth", "users")
+                                        .changeTask(task ->
+                                                task.withNetworks(
+                                                        List.of(
+                                                                new NetworkAttachmentConfig(
+                                                                        "front", List.of(),
+                                                                        Map.of()))))));
         new NetworkOps(cluster.store, cluster.log).create(NetworkSpec.overlay("front"));
 
-        assertThatThrownBy(() -> previews.of(dryRun(steps, false), true)).hasMessageContaining("cannot use the secret users");
+        assertThatThrownBy(() -> previews.of(dryRun(steps, false), true))
+                .hasMessageContaining("cannot use the secret users");
         assertThat(previews.of(dryRun(steps, false), false)).isEqualTo(Preview.NONE);
         assertThat(previews.of(dryRun(steps, true), true)).isEqualTo(Preview.NONE);
     }
@@ -276,15 +338,32 @@ class PreviewsTest {
     @Test
     void aProjectOf500ServicesIsJudgedAsAWhole() throws InterruptedException {
         start(2000, 2000, 990);
-        var steps = new ArrayList<DeploymentStep>(List.of(new DeploymentStep.CreateNetwork(NetworkSpec.overlay("front"))));
+        found();
+        var steps =
+                new ArrayList<DeploymentStep>(
+                        List.of(new DeploymentStep.CreateNetwork(NetworkSpec.overlay("front"))));
         for (int i = 0; i < 500; i++) {
-            steps.add(new DeploymentStep.CreateService(reserving("shop_s" + i, 1, 10).withLabel(StackLabel.NAME, "shop").withDialect(Dialect.COMPOSE)
-                    .withLabel("belt.route.1.host", "s" + i + ".test").withLabel("belt.route.1.port", "80")
-                    .withLabel("belt.route.1.allow", "192.0.2." + i % 250)
-                    .changeTask(task -> task.withNetworks(List.of(new NetworkAttachmentConfig("front", List.of(), Map.of()))))));
+            steps.add(
+                    new DeploymentStep.CreateService(
+                            reserving("shop_s" + i, 1, 10)
+                                    .withLabel(StackLabel.NAME, "shop")
+                                    .withDialect(Dialect.COMPOSE)
+                                    .withLabel("belt.route.1.host", "s" + i + ".test")
+                                    .withLabel("belt.route.1.port", "80")
+                                    .withLabel("belt.route.1.allow", "192.0.2." + i % 250)
+                                    .changeTask(task ->
+                                            task.withNetworks(
+                                                    List.of(
+                                                            new NetworkAttachmentConfig(
+                                                                    "front", List.of(),
+                                                                    Map.of()))))));
         }
 
-        assertThat(preview(dryRun(steps, false)).findings()).singleElement().extracting(Finding::text).asString().contains("would stay pending", "insufficient resources");
+        assertThat(preview(dryRun(steps, false)).findings())
+                .singleElement()
+                .extracting(Finding::text)
+                .asString()
+                .contains("would stay pending", "insufficient resources");
     }
 
     @Test
@@ -295,8 +374,7 @@ class PreviewsTest {
         nodes.forEach(node ->
                 inTurn.addAll(List.of(new Step.Evacuate(node, Fate.RETURNS), new Step.Settle())));
 
-        assertThat(preview(placement(inTurn, false)))
-                .isEqualTo(Preview.NONE);
+        assertThat(preview(placement(inTurn, false))).isEqualTo(Preview.NONE);
         assertThat(
                         preview(
                                         new Step.Evacuate(nodes.get(0), Fate.RETURNS),

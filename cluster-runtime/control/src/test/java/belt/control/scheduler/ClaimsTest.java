@@ -163,9 +163,7 @@ class ClaimsTest {
         VolumeClaim held = claim("data");
         assertThat(places(db)).containsExactly(held.node());
         assertThat(claim("data").moving()).isFalse();
-        var commit =
-                new ClaimChange(
-                        "data", held.meta().version(), other(held).id(), null, false);
+        var commit = new ClaimChange("data", held.meta().version(), other(held).id(), null, false);
         assertThatThrownBy(() -> new ClaimOps(cluster.store, cluster.log).put(List.of(commit)))
                 .isInstanceOf(BeltException.Conflict.class);
     }

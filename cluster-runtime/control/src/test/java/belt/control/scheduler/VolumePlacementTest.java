@@ -304,18 +304,12 @@ class VolumePlacementTest {
     @Test
     void aRestoredClaimDoesNotStartTasksWhileAnotherDataSetHasReplacedIt() {
         claims.put(
-                List.of(
-                        new ClaimChange(
-                                "data", 0, nodes.get(0), VolumeIdentity.create(), false)));
+                List.of(new ClaimChange("data", 0, nodes.get(0), VolumeIdentity.create(), false)));
         VolumeClaim backedUp = claim().orElseThrow();
         claims.put(
                 List.of(
                         new ClaimChange(
-                                "data",
-                                backedUp.meta().version(),
-                                nodes.get(1),
-                                null,
-                                true)));
+                                "data", backedUp.meta().version(), nodes.get(1), null, true)));
         report(
                 nodes.get(1),
                 new LocalVolume("data", false, claim().orElseThrow().identity(), false));
@@ -338,8 +332,7 @@ class VolumePlacementTest {
     @Test
     void aClaimFollowsAMachineThatReturnsWithAnotherId() {
         var copy = new LocalVolume("data", false, VolumeIdentity.create(), false);
-        claims.put(
-                List.of(new ClaimChange("data", 0, nodes.get(0), copy.identity(), false)));
+        claims.put(List.of(new ClaimChange("data", 0, nodes.get(0), copy.identity(), false)));
         ServiceId db = services.create(spec("db", CLAIM));
         cluster.propose(new Action.RemoveNode(nodes.get(0)));
         NodeId returned = cluster.join(Specs.node("node1")).id();

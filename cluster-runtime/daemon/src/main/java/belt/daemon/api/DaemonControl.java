@@ -1,6 +1,5 @@
 package belt.daemon.api;
 
-import belt.model.preview.ConfirmedDeployment;
 import belt.control.deploy.DeploymentOps;
 import belt.control.image.ImagePlatforms;
 import belt.control.ops.ClaimOps;
@@ -65,6 +64,7 @@ import belt.model.deploy.request.DeploymentRequest;
 import belt.model.drain.DrainRequest;
 import belt.model.health.ClusterProblem;
 import belt.model.health.ServiceVerdict;
+import belt.model.preview.ConfirmedDeployment;
 import belt.model.preview.Finding;
 import belt.model.preview.Preview;
 import belt.model.preview.Proposal;
@@ -273,8 +273,13 @@ public final class DaemonControl implements ClusterControl {
     }
 
     @Override
-    public ConfirmedDeployment.Receipt submit(ConfirmedDeployment deployment) throws InterruptedException {
-        return role.previews().admit(deployment, request -> deployments.submit(request, ChangeAuthor.current().orElseThrow()));
+    public ConfirmedDeployment.Receipt submit(ConfirmedDeployment deployment)
+            throws InterruptedException {
+        return role.previews()
+                .admit(
+                        deployment,
+                        request ->
+                                deployments.submit(request, ChangeAuthor.current().orElseThrow()));
     }
 
     @Override

@@ -1,12 +1,12 @@
 package belt.daemon.config;
 
-import belt.model.Node;
-import java.util.function.Function;
-import belt.model.placement.Candidate;
 import belt.model.Location;
+import belt.model.Node;
+import belt.model.placement.Candidate;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /// The content of `/etc/belt/beltd.yaml`. The defaults are those of {@link #of(String)}.
 ///
@@ -49,7 +49,8 @@ public record DaemonConfig(
     /// @param logDir the folder in which the supervisor keeps the logs of beltd and the engine
     /// @param timers how fast the node follows changes
     /// @param candidates describes a node to the filters of the scheduler and of its previews
-    public record BuiltIn(String bindAddress, Path logDir, Timers timers, Function<Node, Candidate> candidates) {
+    public record BuiltIn(
+            String bindAddress, Path logDir, Timers timers, Function<Node, Candidate> candidates) {
         public static final BuiltIn DEFAULT =
                 new BuiltIn("0.0.0.0", Path.of("/var/log/belt"), Timers.DEFAULT, Candidate::of);
     }

@@ -1,8 +1,5 @@
 package belt.daemon.membership;
 
-import belt.model.Node;
-import java.util.function.Function;
-import belt.model.placement.Candidate;
 import belt.api.Message;
 import belt.api.RoleMessage;
 import belt.api.SessionMessage;
@@ -34,8 +31,10 @@ import belt.control.slot.TaskMoves;
 import belt.control.update.WriterCheck;
 import belt.core.BeltException;
 import belt.core.Loop;
+import belt.model.Node;
 import belt.model.NodeId;
 import belt.model.ServiceId;
+import belt.model.placement.Candidate;
 import belt.store.Proposer;
 import belt.store.Store;
 import java.time.Instant;
@@ -44,6 +43,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /// Everything that runs only on the leader, from gaining to losing leadership.
@@ -78,7 +78,8 @@ public final class LeaderRole implements AutoCloseable {
             RaftMembership membership,
             ManagerDirectory managers,
             NodeId self,
-            DispatcherSettings dispatching, Function<Node, Candidate> candidates,
+            DispatcherSettings dispatching,
+            Function<Node, Candidate> candidates,
             InstantSource clock,
             Instant managerStarted) {
         this.membership = membership;

@@ -1,19 +1,12 @@
 package belt.daemon.membership;
 
-import belt.model.Node;
-import java.util.function.Function;
-import belt.model.placement.Candidate;
-import java.util.concurrent.ThreadLocalRandom;
-import java.util.Set;
-import java.util.Map;
-import belt.model.NodeVolumes;
-import belt.control.image.ImagePlatforms;
 import belt.agent.image.ImageExchange;
 import belt.api.SessionMessage.ManagerAddress;
 import belt.control.allocator.PortAllocator;
 import belt.control.ca.CaLoader;
 import belt.control.dispatcher.DispatcherSettings;
 import belt.control.dispatcher.ManagerDirectory;
+import belt.control.image.ImagePlatforms;
 import belt.control.join.CaServer;
 import belt.control.migration.StateMigration;
 import belt.control.ops.ServiceOps;
@@ -26,7 +19,10 @@ import belt.daemon.config.DaemonProblem;
 import belt.daemon.trust.TrustRequests;
 import belt.model.ClusterId;
 import belt.model.ManagerLock;
+import belt.model.Node;
 import belt.model.NodeId;
+import belt.model.NodeVolumes;
+import belt.model.placement.Candidate;
 import belt.pki.Member;
 import belt.pki.tls.ChainCheck;
 import belt.pki.tls.CheckingTrustManager;
@@ -51,10 +47,14 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -99,8 +99,8 @@ public final class ManagerRole implements AutoCloseable {
     private final DispatcherSettings dispatching;
     private final InstantSource clock;
     private final ImagePlatforms platforms;
- private final Function<Node, Candidate> candidates;
- private final Previews previews;
+    private final Function<Node, Candidate> candidates;
+    private final Previews previews;
     private final ServiceOps services;
     private final Instant startedAt;
     private volatile boolean handsOver = true;
@@ -119,7 +119,9 @@ public final class ManagerRole implements AutoCloseable {
             InstantSource clock) {
         this.clock = clock;
         this.candidates = config.builtIn().candidates();
- this.platforms = new ImagePlatforms(image -> leader().flatMap(role -> role.images().findArchitecture(image)));
+        this.platforms =
+                new ImagePlatforms(
+                        image -> leader().flatMap(role -> role.images().findArchitecture(image)));
         this.previews = new Previews(store, clock, platforms, this::survey, candidates);
         this.startedAt = clock.instant();
         this.dispatching = config.timers().dispatcher();
@@ -321,7 +323,10 @@ public final class ManagerRole implements AutoCloseable {
                         new RaftAdapter(raft, self),
                         directory,
                         self,
-                        dispatching, candidates, clock, startedAt);
+                        dispatching,
+                        candidates,
+                        clock,
+                        startedAt);
         role.dispatcher().follow(raft::stretch);
         role.dispatcher().watchLogs(raft::stalledFollowers);
         running = role;

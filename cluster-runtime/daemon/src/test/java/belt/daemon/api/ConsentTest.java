@@ -1,31 +1,31 @@
 package belt.daemon.api;
 
-import java.time.Duration;
-import belt.model.deploy.DeploymentState;
-import belt.core.RandomId;
-import belt.model.ServiceId;
-import belt.model.deploy.Expectation;
-import belt.model.preview.ConfirmedDeployment;
-import belt.model.deploy.TimeLimit;
-import belt.model.deploy.DeploymentKind;
-import belt.model.deploy.request.DeploymentRequest;
-import belt.model.deploy.request.DeploymentStep;
-import belt.model.preview.Background;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import belt.client.ClusterClient;
 import belt.client.PublishedPort;
+import belt.core.RandomId;
 import belt.core.StackLabel;
 import belt.daemon.testkit.TestCluster;
 import belt.model.Dialect;
 import belt.model.Mount;
 import belt.model.NetworkAttachmentConfig;
 import belt.model.NetworkSpec;
+import belt.model.ServiceId;
 import belt.model.ServiceSpec;
+import belt.model.deploy.DeploymentKind;
+import belt.model.deploy.DeploymentState;
+import belt.model.deploy.Expectation;
+import belt.model.deploy.TimeLimit;
+import belt.model.deploy.request.DeploymentRequest;
+import belt.model.deploy.request.DeploymentStep;
+import belt.model.preview.Background;
+import belt.model.preview.ConfirmedDeployment;
 import belt.model.preview.Finding;
 import belt.model.preview.Proposal;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -94,22 +94,41 @@ class ConsentTest {
     }
 
     private List<Finding> preview(Proposal.Step step) {
-        return api.services().preview(Proposal.of(List.of(step), false, Background.NONE)).orElseThrow().findings();
+        return api.services()
+                .preview(Proposal.of(List.of(step), false, Background.NONE))
+                .orElseThrow()
+                .findings();
     }
 
     /// The steps wait for a service that never runs, so that a stored deployment changes nothing.
     private List<DeploymentStep> steps(ServiceSpec wanted) {
         return List.of(
-                new DeploymentStep.Await(List.of(new Expectation("never", Expectation.Goal.UP, true)), true),
-                new DeploymentStep.UpdateService(new ServiceId(api.services().require("web").id()), wanted));
+                new DeploymentStep.Await(
+                        List.of(new Expectation("never", Expectation.Goal.UP, true)), true),
+                new DeploymentStep.UpdateService(
+                        new ServiceId(api.services().require("web").id()), wanted));
     }
 
     private ConfirmedDeployment.Receipt submit(ServiceSpec wanted, List<String> accepted) {
         String id = RandomId.next();
-        var request = new DeploymentRequest(id, "", DeploymentKind.OTHER, null, List.of(), steps(wanted), List.of(), new TimeLimit(Duration.ofMinutes(5), false));
-        ConfirmedDeployment.Receipt receipt = api.deployments().submit(new ConfirmedDeployment(request, Background.NONE, accepted));
-        assertThat(api.resources().find(DeploymentState.KIND, id).isPresent()).isEqualTo(receipt.isStored());
-        if (receipt.isStored()) { api.deployments().cancel(id); }
+        var request =
+                new DeploymentRequest(
+                        id,
+                        "",
+                        DeploymentKind.OTHER,
+                        null,
+                        List.of(),
+                        steps(wanted),
+                        List.of(),
+                        new TimeLimit(Duration.ofMinutes(5), false));
+        ConfirmedDeployment.Receipt receipt =
+                api.deployments()
+                        .submit(new ConfirmedDeployment(request, Background.NONE, accepted));
+        assertThat(api.resources().find(DeploymentState.KIND, id).isPresent())
+                .isEqualTo(receipt.isStored());
+        if (receipt.isStored()) {
+            api.deployments().cancel(id);
+        }
         return receipt;
     }
 
@@ -121,8 +140,11 @@ class ConsentTest {
     void aWriteIsRefusedForWhatItsPreviewNames() {
         api.networks().create(NetworkSpec.overlay("front"));
         api.services().create(publishing(routed("other", "taken.test"), "7999:81"));
-        api.services().create(ServiceSpec.ofImage("never", "hello").withConstraints(List.of("node.labels.none==1")));
- var outcomes = new TreeSet<String>();
+        api.services()
+                .create(
+                        ServiceSpec.ofImage("never", "hello")
+                                .withConstraints(List.of("node.labels.none==1")));
+        var outcomes = new TreeSet<String>();
         for (int seed = 1; seed <= Integer.getInteger("belt.seeds", 40); seed++) {
             var random = new Random(seed * 7919L);
             api.services()
@@ -148,30 +170,40 @@ class ConsentTest {
         Throwable refusal = catchThrowable(() -> preview(wanted));
         assertThat(api.services().require("web").spec()).as(change).isEqualTo(current);
         if (refusal != null) {
-            for (Runnable other : List.<Runnable>of(
-   () -> write(wanted, Set.of("expose", "data-loss")),
-   () -> preview(new Proposal.Step.Deploy("", null, steps(wanted))),
-   () -> submit(wanted, List.of()))) {
- assertThatThrownBy(other::run).as(change).isExactlyInstanceOf(refusal.getClass()).hasMessage(refusal.getMessage());
-}
+            for (Runnable other :
+                    List.<Runnable>of(
+                            () -> write(wanted, Set.of("expose", "data-loss")),
+                            () -> preview(new Proposal.Step.Deploy("", null, steps(wanted))),
+                            () -> submit(wanted, List.of()))) {
+                assertThatThrownBy(other::run)
+                        .as(change)
+                        .isExactlyInstanceOf(refusal.getClass())
+                        .hasMessage(refusal.getMessage());
+            }
             return "refused";
         }
         var risks = new TreeSet<String>();
         List<Finding> findings = preview(wanted);
-        assertThat(preview(new Proposal.Step.Deploy("", null, steps(wanted)))).as(change).isEqualTo(findings);
- List<String> subjects = findings.stream().flatMap(each -> each.subjects().stream()).toList();
- findings.forEach(each -> risks.add(each.kind().risk()));
+        assertThat(preview(new Proposal.Step.Deploy("", null, steps(wanted))))
+                .as(change)
+                .isEqualTo(findings);
+        List<String> subjects =
+                findings.stream().flatMap(each -> each.subjects().stream()).toList();
+        findings.forEach(each -> risks.add(each.kind().risk()));
         for (Finding each : findings) {
-            List<String> rest = subjects.stream().filter(subject -> !subject.equals(each.subjects().getLast())).toList();
- assertThat(submit(wanted, rest).findings()).as(change).containsExactly(each);
- var others = new HashSet<>(risks);
+            List<String> rest =
+                    subjects.stream()
+                            .filter(subject -> !subject.equals(each.subjects().getLast()))
+                            .toList();
+            assertThat(submit(wanted, rest).findings()).as(change).containsExactly(each);
+            var others = new HashSet<>(risks);
             others.remove(each.kind().risk());
             assertThatThrownBy(() -> write(wanted, others))
                     .as(change)
                     .hasMessageContaining(each.text());
         }
         assertThat(submit(wanted, subjects).isStored()).as(change).isTrue();
- write(wanted, risks);
+        write(wanted, risks);
         return risks.toString();
     }
 }

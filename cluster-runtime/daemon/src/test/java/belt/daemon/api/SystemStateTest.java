@@ -1,7 +1,5 @@
 package belt.daemon.api;
 
-import belt.model.preview.Background;
-import belt.model.preview.ConfirmedDeployment;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -31,6 +29,8 @@ import belt.model.deploy.DeploymentState;
 import belt.model.deploy.TimeLimit;
 import belt.model.deploy.request.DeploymentRequest;
 import belt.model.deploy.request.DeploymentStep;
+import belt.model.preview.Background;
+import belt.model.preview.ConfirmedDeployment;
 import belt.model.route.ProxyLabels;
 import belt.model.state.AcmeOrder;
 import belt.model.state.AutoscalerCredentials;
@@ -335,7 +335,11 @@ class SystemStateTest {
                                 List.of(),
                                 new TimeLimit(Duration.ofMinutes(1), false));
 
-                assertThatThrownBy(() -> ci.deployments().submit(new ConfirmedDeployment(request, Background.NONE, List.of())))
+                assertThatThrownBy(() ->
+                                ci.deployments()
+                                        .submit(
+                                                new ConfirmedDeployment(
+                                                        request, Background.NONE, List.of())))
                         .hasMessageContaining("needs the role admin");
             }
             assertThat(ci.resources().list(DeploymentState.KIND)).isEmpty();

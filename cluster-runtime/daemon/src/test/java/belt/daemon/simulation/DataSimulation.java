@@ -305,11 +305,7 @@ final class DataSimulation {
                     claim -> {
                         expected.put(claim.volume(), target.disk.read(claim.volume()));
                         return new ClaimChange(
-                                claim.volume(),
-                                claim.meta().version(),
-                                target.id,
-                                null,
-                                true);
+                                claim.volume(), claim.meta().version(), target.id, null, true);
                     });
         }
     }

@@ -1,8 +1,5 @@
 package belt.daemon.testkit;
 
-import java.util.function.Predicate;
-import belt.model.Node;
-import belt.model.placement.Candidate;
 import belt.client.ChangePolicy;
 import belt.client.ClusterClient;
 import belt.client.link.Patience;
@@ -20,7 +17,9 @@ import belt.http.server.ApiHandler;
 import belt.http.swarm.node.LocalNode;
 import belt.model.Availability;
 import belt.model.ClusterSpec;
+import belt.model.Node;
 import belt.model.ResourceType;
+import belt.model.placement.Candidate;
 import belt.model.state.NodeCertificate;
 import belt.pki.Pem;
 import belt.store.Action;
@@ -39,6 +38,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -142,7 +142,13 @@ public final class TestNode {
                 machine.labels(),
                 "info",
                 machine.location(),
-                new DaemonConfig.BuiltIn(address, folder.resolve("log"), shared.timers(), node -> Candidate.of(node).withAvailable(node.usable() && filter.test(node))));
+                new DaemonConfig.BuiltIn(
+                        address,
+                        folder.resolve("log"),
+                        shared.timers(),
+                        node ->
+                                Candidate.of(node)
+                                        .withAvailable(node.usable() && filter.test(node))));
     }
 
     /// What it reports of itself.

@@ -32,7 +32,8 @@ public final class RouteComparison {
     public static final Comparator<ServiceSpec> REMOVAL_ORDER =
             Comparator.comparing(
                     service ->
-                            hasProtectedRoute(service) ? service.routes().stream().min(PRECEDENCE)
+                            hasProtectedRoute(service)
+                                    ? service.routes().stream().min(PRECEDENCE)
                                     : Optional.<Route>empty(),
                     (one, other) ->
                             one.isPresent() && other.isPresent()

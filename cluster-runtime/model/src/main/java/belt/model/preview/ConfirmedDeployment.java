@@ -34,7 +34,9 @@ public record ConfirmedDeployment(
 
     public Proposal proposal() {
         return Proposal.of(
-                List.of(new Proposal.Step.Deploy(request.stack(), request.basis(), request.steps())),
+                List.of(
+                        new Proposal.Step.Deploy(
+                                request.stack(), request.basis(), request.steps())),
                 request.kind() == DeploymentKind.ROLLBACK,
                 background);
     }

@@ -1,16 +1,16 @@
 package belt.model.preview;
 
-import org.jspecify.annotations.Nullable;
-import java.util.stream.Stream;
-import belt.model.deploy.request.DeploymentStep;
-import belt.model.deploy.request.DeploymentRequest;
 import belt.model.NodeId;
 import belt.model.NodeSpec;
 import belt.model.Role;
 import belt.model.ServiceSpec;
+import belt.model.deploy.request.DeploymentRequest;
+import belt.model.deploy.request.DeploymentStep;
 import belt.model.placement.HostFacts;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// Changes of services, claims and nodes, in the order in which a command would make them. Components and kinds of steps are only added
 /// at the end.
@@ -22,28 +22,45 @@ import java.util.Map;
 /// @param provisional whether the command first changes nodes or settings in ways that no step describes. What that may mend is not
 ///     refused until the deployment is submitted
 public record Proposal(
-        List<Step> steps, boolean movesVolumes, boolean reassignsClaims, Intent intent,
-        Background background, boolean dryRun, boolean provisional) {
+        List<Step> steps,
+        boolean movesVolumes,
+        boolean reassignsClaims,
+        Intent intent,
+        Background background,
+        boolean dryRun,
+        boolean provisional) {
     public Proposal {
         steps = List.copyOf(steps);
     }
 
     /// A change that is about to be made.
     public static Proposal of(List<Step> steps, boolean reverts, Background background) {
-        return new Proposal(steps, false, false, reverts ? Intent.REVERT : Intent.CHANGE, background, false, false);
+        return new Proposal(
+                steps,
+                false,
+                false,
+                reverts ? Intent.REVERT : Intent.CHANGE,
+                background,
+                false,
+                false);
     }
 
     public Proposal withSteps(List<Step> others) {
-        return new Proposal(others, movesVolumes, reassignsClaims, intent, background, dryRun, provisional);
+        return new Proposal(
+                others, movesVolumes, reassignsClaims, intent, background, dryRun, provisional);
     }
 
     /// The specs that its steps store.
     public Stream<ServiceSpec> specs() {
-        return steps.stream().flatMap(step -> switch (step) {
-            case Step.PutService(var spec, _) -> Stream.of(spec);
-            case Step.Deploy deploy -> deploy.steps().stream().flatMap(each -> each.deployed().stream());
-            default -> Stream.<ServiceSpec>empty();
-        });
+        return steps.stream()
+                .flatMap(step ->
+                        switch (step) {
+                            case Step.PutService(var spec, _) -> Stream.of(spec);
+                            case Step.Deploy deploy ->
+                                    deploy.steps().stream()
+                                            .flatMap(each -> each.deployed().stream());
+                            default -> Stream.<ServiceSpec>empty();
+                        });
     }
 
     /// How the steps for services are judged.
@@ -84,7 +101,9 @@ public record Proposal(
         /// The steps of a {@link DeploymentRequest}, as far as they are known before its images are built.
         ///
         /// @param basis null if the steps are valid for any state
-        record Deploy(String stack, DeploymentRequest.@Nullable Basis basis, List<DeploymentStep> steps) implements Step {
+        record Deploy(
+                String stack, DeploymentRequest.@Nullable Basis basis, List<DeploymentStep> steps)
+                implements Step {
             public Deploy {
                 steps = List.copyOf(steps);
             }

@@ -46,7 +46,8 @@ public record ServiceChanges(
             switch (step) {
                 // The request is refused for its name.
                 case Step.PutService(var spec, var write)
-                when write == Proposal.Write.CREATE && current.containsKey(spec.name()) -> {}
+                        when write == Proposal.Write.CREATE
+                                && current.containsKey(spec.name()) -> {}
                 case Step.PutService(var spec, _) -> entries.add(new Entry(spec.name(), spec));
                 case Step.RemoveService(var name) -> entries.add(new Entry(name, null));
                 case Step.Deploy deploy ->
@@ -68,8 +69,8 @@ public record ServiceChanges(
             List<Entry> entries,
             List<NetworkSpec> networks) {
         switch (step) {
-            case DeploymentStep.RemoveService(var id)
-            when names.get(id) instanceof String name -> entries.add(new Entry(name, null));
+            case DeploymentStep.RemoveService(var id) when names.get(id) instanceof String name ->
+                    entries.add(new Entry(name, null));
             case DeploymentStep.CreateNetwork(var spec) -> networks.add(spec);
             case DeploymentStep.ReplaceNetwork replacement -> networks.add(replacement.spec());
             default -> step.deployed().ifPresent(spec -> entries.add(new Entry(spec.name(), spec)));

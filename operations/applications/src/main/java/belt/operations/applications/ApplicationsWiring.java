@@ -1,12 +1,12 @@
 package belt.operations.applications;
 
-import belt.operations.applications.deploy.Consent;
 import belt.client.ClusterClient;
 import belt.core.Secret;
 import belt.model.ServiceSpec;
 import belt.model.deploy.TimeLimit;
 import belt.operations.access.AccessWiring;
 import belt.operations.applications.adoption.Adopter;
+import belt.operations.applications.deploy.Consent;
 import belt.operations.applications.deploy.Deployer;
 import belt.operations.applications.deploy.DeploymentOperations;
 import belt.operations.applications.deploy.DeploymentPorts;
@@ -94,7 +94,9 @@ public final class ApplicationsWiring {
                 recoveryCheck(),
                 deploymentOperations(),
                 context.out(),
-                context.access(), new WorkspaceWiring(context).risks(), imageBuilds(logins.sendable()),
+                context.access(),
+                new WorkspaceWiring(context).risks(),
+                imageBuilds(logins.sendable()),
                 () -> stackRun(logins),
                 this::adopter);
     }

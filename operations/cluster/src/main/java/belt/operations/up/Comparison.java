@@ -1,8 +1,8 @@
 package belt.operations.up;
 
-import belt.operations.applications.relocation.Forecast;
 import belt.model.Dialect;
 import belt.operations.applications.deploy.Deployer;
+import belt.operations.applications.relocation.Forecast;
 import belt.operations.applications.stack.StackPlan;
 import belt.operations.workspace.cluster.Nodes;
 import belt.operations.workspace.plan.PlannedChange;
@@ -55,7 +55,12 @@ public record Comparison(
         boolean change = steps.stream().anyMatch(Comparison::changesNodes);
         Forecast forecast = whole ? risks.forecast() : null;
         return new Deployer.Nodes(
-                forecast == null ? null : forecast.provisional(change || steps.stream().anyMatch(UpStep.ConfigureDns.class::isInstance)),
+                forecast == null
+                        ? null
+                        : forecast.provisional(
+                                change
+                                        || steps.stream()
+                                                .anyMatch(UpStep.ConfigureDns.class::isInstance)),
                 change);
     }
 

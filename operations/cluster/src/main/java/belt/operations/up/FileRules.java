@@ -178,12 +178,7 @@ public record FileRules(
 
     /// The services with a port of the mesh whose number is not known.
     private List<String> unchosen(Map<String, List<PublishedPort>> live) {
-        return numbered(live).entrySet().stream()
-                .filter(service ->
-                        service.getValue().stream()
-                                .anyMatch(port -> !port.host() && port.published() == 0))
-                .map(Map.Entry::getKey)
-                .toList();
+        return PortRules.unchosen(numbered(live));
     }
 
     private Map<String, List<PublishedPort>> live() throws InterruptedException {

@@ -24,8 +24,9 @@ record NetworkRoomCheck(Apis apis, Reporter out) {
     void check(ClusterFile file, Comparison plan) throws InterruptedException {
         CurrentState current = plan.currentState();
         if (current.nodes().isEmpty()
-                || (plan.nodes().joining() == 0
-                        && plan.steps().stream().noneMatch(UpStep.SetGroups.class::isInstance))) {
+                || plan.steps().stream()
+                        .noneMatch(step ->
+                                step instanceof UpStep.Join || step instanceof UpStep.SetGroups)) {
             return;
         }
         ClusterClient manager = apis.recentManager();

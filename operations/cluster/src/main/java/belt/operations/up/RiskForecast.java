@@ -1,6 +1,5 @@
 package belt.operations.up;
 
-import belt.operations.applications.relocation.Relocation;
 import belt.client.ClusterClient;
 import belt.client.NodeSummary;
 import belt.core.BeltException;
@@ -13,6 +12,7 @@ import belt.operations.access.api.MachineNodes;
 import belt.operations.access.api.Managers;
 import belt.operations.applications.relocation.Forecast;
 import belt.operations.applications.relocation.JoiningHosts;
+import belt.operations.applications.relocation.Relocation;
 import belt.operations.applications.stack.StackPlan;
 import belt.operations.machines.machine.MachineCreator;
 import belt.operations.machines.node.ManagerSearch;
@@ -49,13 +49,18 @@ record RiskForecast(
             return unseen(steps);
         }
         if (steps.stream().allMatch(UpStep.Repair.class::isInstance)) {
-            return new UpRisks(Forecast.of(apis.recentManager()).reassigningClaims(), Relocation.NONE, Optional.empty());
+            return new UpRisks(
+                    Forecast.of(apis.recentManager()).reassigningClaims(),
+                    Relocation.NONE,
+                    Optional.empty());
         }
         ClusterClient client = apis.manager().client();
         MachineNodes nodes = MachineNodes.of(cluster, client.nodes().list());
         Forecast forecast = Forecast.of(client).reassigningClaims();
         changeNodes(forecast, steps, nodes);
-        if (forecast.mayEvict() || Stream.concat(UpStep.deployments(steps), stacks.stream()).anyMatch(plan -> plan.services().findAny().isPresent())) {
+        if (forecast.mayEvict()
+                || Stream.concat(UpStep.deployments(steps), stacks.stream())
+                        .anyMatch(plan -> plan.services().findAny().isPresent())) {
             addMachines(forecast, steps, currentState);
         }
         return new UpRisks(forecast, Relocation.NONE, quorumLoss(steps, nodes));
@@ -71,21 +76,25 @@ record RiskForecast(
             return UpRisks.NONE;
         }
         Managers managers = search.all();
-        return new UpRisks(null, outages.apply(managers, removed).ofDeletion(), managers.lossWithout(removed));
+        return new UpRisks(
+                null, outages.apply(managers, removed).ofDeletion(), managers.lossWithout(removed));
     }
 
     private static Map<String, Map<String, String>> labels(List<UpStep> steps) {
-   return only(UpStep.SetLabels.class, steps).collect(Collectors.toMap(UpStep.SetLabels::name, UpStep.SetLabels::labels));
-}
+        return only(UpStep.SetLabels.class, steps)
+                .collect(Collectors.toMap(UpStep.SetLabels::name, UpStep.SetLabels::labels));
+    }
 
-private static Map<String, Availability> availability(List<UpStep> steps) {
-   var availability = new HashMap<String, Availability>();
-   only(UpStep.SetAvailability.class, steps).forEach(each -> each.names().forEach(name -> availability.put(name, each.availability())));
-   return availability;
-}
+    private static Map<String, Availability> availability(List<UpStep> steps) {
+        var availability = new HashMap<String, Availability>();
+        only(UpStep.SetAvailability.class, steps)
+                .forEach(each ->
+                        each.names().forEach(name -> availability.put(name, each.availability())));
+        return availability;
+    }
 
-private static void changeNodes(Forecast forecast, List<UpStep> steps, MachineNodes nodes) {
-   Map<String, Map<String, String>> labels = labels(steps);
+    private static void changeNodes(Forecast forecast, List<UpStep> steps, MachineNodes nodes) {
+        Map<String, Map<String, String>> labels = labels(steps);
         Map<String, Boolean> roles =
                 only(UpStep.ChangeRole.class, steps)
                         .collect(
@@ -116,11 +125,12 @@ private static void changeNodes(Forecast forecast, List<UpStep> steps, MachineNo
             }
         }
         forecast.delete(nodes.all().stream().filter(node -> removed.contains(node.id())).toList());
-        }
+    }
 
-private void addMachines(Forecast forecast, List<UpStep> steps, CurrentState current) throws InterruptedException {
-   Map<String, Map<String, String>> labels = labels(steps);
-   Map<String, Availability> availability = availability(steps);
+    private void addMachines(Forecast forecast, List<UpStep> steps, CurrentState current)
+            throws InterruptedException {
+        Map<String, Map<String, String>> labels = labels(steps);
+        Map<String, Availability> availability = availability(steps);
         var ordered = new HashMap<String, HostFacts>();
         for (UpStep.MakeMachines step : only(UpStep.MakeMachines.class, steps).toList()) {
             HostFacts host = describe(step);

@@ -1,6 +1,5 @@
 package belt.operations.up;
 
-import belt.operations.applications.relocation.Relocation;
 import belt.core.BeltException;
 import belt.core.CoreProblem;
 import belt.core.NameRanges;
@@ -10,6 +9,7 @@ import belt.core.ShellWords;
 import belt.model.Availability;
 import belt.model.Dialect;
 import belt.model.ServiceVolumes;
+import belt.operations.applications.relocation.Relocation;
 import belt.operations.applications.stack.ServiceStep;
 import belt.operations.applications.stack.StackPlan;
 import belt.operations.up.clusterfile.ClusterFile;
@@ -53,7 +53,8 @@ public final class SkippedWorkers {
 
     /// Managers are never skipped. Neither are new workers that may have to take over tasks or volumes, that may already have the
     /// data of a new service, or that are checked before a purchase.
-    public SkippedWorkers(ClusterState cluster, ClusterFile file, Comparison plan, Relocation relocation) {
+    public SkippedWorkers(
+            ClusterState cluster, ClusterFile file, Comparison plan, Relocation relocation) {
         total = file.names().size() + plan.currentState().made().size();
         existing = plan.currentState().machines();
         file.machines().stream()

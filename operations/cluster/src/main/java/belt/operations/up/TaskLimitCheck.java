@@ -1,9 +1,9 @@
 package belt.operations.up;
 
-import belt.operations.applications.stack.StackPlan;
 import belt.client.ClientProblem;
 import belt.core.BeltException;
 import belt.model.TaskBudget;
+import belt.operations.applications.stack.StackPlan;
 import belt.operations.up.clusterfile.ClusterFile;
 import belt.operations.workspace.cluster.ClusterProviders;
 import belt.operations.workspace.invocation.Reporter;
@@ -37,8 +37,13 @@ public record TaskLimitCheck(ClusterProviders providers, Reporter out) {
     }
 
     private static void reserve(TaskBudget budget, Comparison plan) {
-        plan.servicePlans().stream().flatMap(StackPlan::services).flatMap(spec -> budget.tryPut(spec).stream()).findFirst()
-   .ifPresent(message -> { throw new BeltException.InvalidInput(ClientProblem.REFUSED, message); });
+        plan.servicePlans().stream()
+                .flatMap(StackPlan::services)
+                .flatMap(spec -> budget.tryPut(spec).stream())
+                .findFirst()
+                .ifPresent(message -> {
+                    throw new BeltException.InvalidInput(ClientProblem.REFUSED, message);
+                });
     }
 
     /// Assumes the maximum if the size of a manager is unknown.

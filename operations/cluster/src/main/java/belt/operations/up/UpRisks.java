@@ -1,9 +1,9 @@
 package belt.operations.up;
 
-import org.jspecify.annotations.Nullable;
 import belt.operations.applications.relocation.Forecast;
 import belt.operations.applications.relocation.Relocation;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /// What the steps of `up` put at risk in a cluster that exists.
 ///

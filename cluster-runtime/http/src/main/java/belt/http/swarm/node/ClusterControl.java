@@ -1,6 +1,5 @@
 package belt.http.swarm.node;
 
-import belt.model.preview.ConfirmedDeployment;
 import belt.core.Bytes;
 import belt.core.Secret;
 import belt.model.AccessEvent;
@@ -38,6 +37,7 @@ import belt.model.deploy.request.DeploymentRequest;
 import belt.model.drain.DrainRequest;
 import belt.model.health.ClusterProblem;
 import belt.model.health.ServiceVerdict;
+import belt.model.preview.ConfirmedDeployment;
 import belt.model.preview.Finding;
 import belt.model.preview.Preview;
 import belt.model.preview.Proposal;

@@ -164,11 +164,7 @@ public final class ClaimsApi {
         }
         Node node = leading.store().read(view -> Lookup.node(view, body.text("NodeID")));
         return new ClaimChange(
-                volume,
-                version,
-                node.id(),
-                VolumeJson.readIdentity(body),
-                body.flag("Adopt"));
+                volume, version, node.id(), VolumeJson.readIdentity(body), body.flag("Adopt"));
     }
 
     private static void commit(

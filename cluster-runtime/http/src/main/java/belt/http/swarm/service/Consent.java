@@ -1,10 +1,10 @@
 package belt.http.swarm.service;
 
+import belt.http.server.Exchange;
 import belt.http.swarm.node.ClusterControl;
 import belt.model.preview.Background;
-import belt.model.preview.Proposal;
-import belt.http.server.Exchange;
 import belt.model.preview.Finding;
+import belt.model.preview.Proposal;
 import belt.spec.ApiError;
 import java.util.List;
 
@@ -14,8 +14,11 @@ final class Consent {
 
     /// @return the warnings for the response
     /// @throws ApiError if a risk needs a consent that the request lacks
-    static List<String> require(Exchange exchange, ClusterControl control, Proposal.Step write) throws InterruptedException {
-        boolean reverts = write instanceof Proposal.Step.PutService put && put.write() == Proposal.Write.ROLLBACK;
+    static List<String> require(Exchange exchange, ClusterControl control, Proposal.Step write)
+            throws InterruptedException {
+        boolean reverts =
+                write instanceof Proposal.Step.PutService put
+                        && put.write() == Proposal.Write.ROLLBACK;
         List<Finding> findings =
                 control.risks(Proposal.of(List.of(write), reverts, Background.NONE)).stream()
                         .filter(each -> each.kind() != Finding.Kind.METADATA)

@@ -1,12 +1,5 @@
 package belt.http.swarm.service;
 
-import belt.model.preview.ConfirmedDeployment.Receipt;
-import belt.model.preview.ConfirmedDeployment;
-import belt.model.preview.Background;
-import belt.model.preview.Finding;
-import belt.model.preview.Preview;
-import belt.model.preview.Proposal;
-import java.util.function.BooleanSupplier;
 import belt.core.BeltException;
 import belt.core.Deadline;
 import belt.core.codec.MalformedException;
@@ -21,6 +14,12 @@ import belt.model.deploy.DeploymentState;
 import belt.model.deploy.Report;
 import belt.model.deploy.WaitRequest;
 import belt.model.deploy.request.DeploymentRequest;
+import belt.model.preview.Background;
+import belt.model.preview.ConfirmedDeployment;
+import belt.model.preview.ConfirmedDeployment.Receipt;
+import belt.model.preview.Finding;
+import belt.model.preview.Preview;
+import belt.model.preview.Proposal;
 import belt.spec.ApiError;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -30,6 +29,7 @@ import java.util.Base64;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
@@ -47,8 +47,12 @@ public final class DeploymentsApi {
     }
 
     public void addTo(Router router) {
-        router.on(Permission.READ, "POST", "/belt/v1/preview", gate.onLeader(DeploymentsApi::preview))
-   .on(Permission.DEPLOY, "POST", PATH, gate.onLeader(DeploymentsApi::submit))
+        router.on(
+                        Permission.READ,
+                        "POST",
+                        "/belt/v1/preview",
+                        gate.onLeader(DeploymentsApi::preview))
+                .on(Permission.DEPLOY, "POST", PATH, gate.onLeader(DeploymentsApi::submit))
                 .on(Permission.READ, "GET", PATH + "/{id}", gate.onLeader(this::follow))
                 .on(
                         Permission.DEPLOY,
@@ -58,7 +62,8 @@ public final class DeploymentsApi {
                 .on(Permission.READ, "GET", "/belt/v1/waits", gate.onLeader(this::await));
     }
 
-    private static void preview(Exchange exchange, List<String> parts, LocalNode.Standing.Leading leading)
+    private static void preview(
+            Exchange exchange, List<String> parts, LocalNode.Standing.Leading leading)
             throws IOException, InterruptedException {
         byte[] body = exchange.body(DeploymentRequest.MAX_BYTES);
         Proposal proposal = decode(Proposal.class, () -> body);
@@ -66,14 +71,35 @@ public final class DeploymentsApi {
         Preview preview;
         try {
             var admission = new ProposalAdmission(exchange, leading.store(), proposal);
-            preview = admission.addWarnings(leading.control().preview(admission.admit(), admission.mayDeploy()));
-        } catch (ApiError | BeltException.InvalidInput | BeltException.Conflict | BeltException.NotFound e) {
+            preview =
+                    admission.addWarnings(
+                            leading.control().preview(admission.admit(), admission.mayDeploy()));
+        } catch (ApiError
+                | BeltException.InvalidInput
+                | BeltException.Conflict
+                | BeltException.NotFound e) {
             // Its submission will wait for its turn, and then have the client plan again.
-            if (proposal.steps().stream().noneMatch(step -> step instanceof Proposal.Step.Deploy(var stack, var basis, _) && leading.control().isOutdated(stack, basis))) {
+            if (proposal.steps().stream()
+                    .noneMatch(step ->
+                            step instanceof Proposal.Step.Deploy(var stack, var basis, _)
+                                    && leading.control().isOutdated(stack, basis))) {
                 throw e;
             }
-            preview = leading.control().preview(proposal.withSteps(proposal.steps().stream().filter(step -> !(step instanceof Proposal.Step.Deploy)).toList()), false)
-   .withFindings(proposal.dryRun() ? List.of(Finding.warning("the plan was not checked, because another command is changing its stack")) : List.of());
+            preview =
+                    leading.control()
+                            .preview(
+                                    proposal.withSteps(
+                                            proposal.steps().stream()
+                                                    .filter(step ->
+                                                            !(step instanceof Proposal.Step.Deploy))
+                                                    .toList()),
+                                    false)
+                            .withFindings(
+                                    proposal.dryRun()
+                                            ? List.of(
+                                                    Finding.warning(
+                                                            "the plan was not checked, because another command is changing its stack"))
+                                            : List.of());
         }
         respond(exchange, Preview.class, preview);
     }
@@ -88,7 +114,7 @@ public final class DeploymentsApi {
             throws IOException, InterruptedException {
         byte[] body = exchange.body(DeploymentRequest.MAX_BYTES);
         ConfirmedDeployment confirmed = decode(ConfirmedDeployment.class, () -> body);
- DeploymentRequest request = confirmed.request();
+        DeploymentRequest request = confirmed.request();
         if (Deployment.find(
                         new Deployment(
                                         request.stack().isEmpty() ? "none" : request.stack(),
@@ -100,7 +126,12 @@ public final class DeploymentsApi {
                     "invalid deployment '" + request.id() + "' of stack '" + request.stack() + "'");
         }
         exchange.mayBeSilent();
-        respond(exchange, Receipt.class, exists(leading, request.id()) ? Receipt.STORED : admit(exchange, leading, confirmed));
+        respond(
+                exchange,
+                Receipt.class,
+                exists(leading, request.id())
+                        ? Receipt.STORED
+                        : admit(exchange, leading, confirmed));
     }
 
     private static boolean exists(LocalNode.Standing.Leading leading, String id) {
@@ -108,22 +139,39 @@ public final class DeploymentsApi {
     }
 
     /// The steps of an outdated plan may refer to what no longer exists. Its client should plan again, when its turn has come.
-    private static Receipt admit(Exchange exchange, LocalNode.Standing.Leading leading, ConfirmedDeployment confirmed) throws InterruptedException {
+    private static Receipt admit(
+            Exchange exchange, LocalNode.Standing.Leading leading, ConfirmedDeployment confirmed)
+            throws InterruptedException {
         DeploymentRequest request = confirmed.request();
         var admission = new StepAdmission(exchange, leading.store(), request.stack());
-        // A repeated submission may find that the first one has been stored meanwhile, and has made its steps.
-        BooleanSupplier overtaken = () -> exists(leading, request.id()) || leading.control().isOutdated(request.stack(), request.basis());
+        // A repeated submission may find that the first one has been stored meanwhile, and has made
+        // its steps.
+        BooleanSupplier overtaken =
+                () ->
+                        exists(leading, request.id())
+                                || leading.control().isOutdated(request.stack(), request.basis());
         try {
-            Receipt receipt = leading.control().submit(confirmed.withRequest(request.withSteps(request.steps().stream().map(admission::admit).toList())));
+            Receipt receipt =
+                    leading.control()
+                            .submit(
+                                    confirmed.withRequest(
+                                            request.withSteps(
+                                                    request.steps().stream()
+                                                            .map(admission::admit)
+                                                            .toList())));
             if (receipt.isStored() || !overtaken.getAsBoolean()) {
                 return receipt;
             }
-        } catch (ApiError | BeltException.InvalidInput | BeltException.Conflict | BeltException.NotFound e) {
+        } catch (ApiError
+                | BeltException.InvalidInput
+                | BeltException.Conflict
+                | BeltException.NotFound e) {
             if (!overtaken.getAsBoolean()) {
                 throw e;
             }
         }
-        return leading.control().submit(new ConfirmedDeployment(request.outdated(), Background.NONE, List.of()));
+        return leading.control()
+                .submit(new ConfirmedDeployment(request.outdated(), Background.NONE, List.of()));
     }
 
     private static void cancel(

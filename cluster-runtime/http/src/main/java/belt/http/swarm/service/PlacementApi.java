@@ -1,7 +1,5 @@
 package belt.http.swarm.service;
 
-import belt.core.codec.MalformedException;
-import belt.core.codec.RecordCodec;
 import belt.http.server.Exchange;
 import belt.http.server.Permission;
 import belt.http.server.Router;
@@ -14,15 +12,9 @@ import belt.model.NodeFit;
 import belt.model.NodeId;
 import belt.model.Service;
 import belt.model.ServiceId;
-import belt.model.ServiceSpec;
-import belt.model.TaskBudget;
 import belt.model.TaskId;
-import belt.model.preview.Preview;
-import belt.model.preview.Proposal;
-import belt.spec.ApiError;
 import belt.spec.json.JsonWriter;
 import java.io.IOException;
-import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Set;

@@ -1,11 +1,10 @@
 package belt.http.swarm.service;
 
-import belt.model.ResourceAccess;
 import belt.http.server.Exchange;
 import belt.http.swarm.node.ClientRole;
+import belt.model.ResourceAccess;
 import belt.model.Service;
 import belt.model.ServiceSpec;
-import belt.model.deploy.request.DeploymentStep;
 import belt.model.preview.Finding;
 import belt.model.preview.Preview;
 import belt.model.preview.Proposal;
@@ -39,14 +38,22 @@ final class ProposalAdmission {
     Proposal admit() {
         return proposal.intent() == Proposal.Intent.PLACEMENT
                 ? proposal
-                : proposal.withSteps(proposal.steps().stream().map(step -> tolerating(step, () -> admit(step))).toList());
+                : proposal.withSteps(
+                        proposal.steps().stream()
+                                .map(step -> tolerating(step, () -> admit(step)))
+                                .toList());
     }
 
     private Step admit(Step step) {
         switch (step) {
             case Step.Deploy(var stack, var basis, var steps) -> {
                 var admission = new StepAdmission(exchange, store, stack);
-                return new Step.Deploy(stack, basis, steps.stream().map(each -> tolerating(each, () -> admission.admit(each))).toList());
+                return new Step.Deploy(
+                        stack,
+                        basis,
+                        steps.stream()
+                                .map(each -> tolerating(each, () -> admission.admit(each)))
+                                .toList());
             }
             case Step.PutService(var spec, _) -> {
                 var admission = new ServiceAdmission(exchange, store);
@@ -54,7 +61,8 @@ final class ProposalAdmission {
                 admission.checkRole(spec);
             }
             case Step.RemoveService(var name) ->
-                    find(name).ifPresent(spec -> ReservedObjects.checkService(exchange, store, spec));
+                    find(name)
+                            .ifPresent(spec -> ReservedObjects.checkService(exchange, store, spec));
             default -> {}
         }
         return step;
@@ -77,6 +85,7 @@ final class ProposalAdmission {
     }
 
     Preview addWarnings(Preview preview) {
-        return preview.withFindings(Stream.concat(warnings.stream(), preview.findings().stream()).toList());
+        return preview.withFindings(
+                Stream.concat(warnings.stream(), preview.findings().stream()).toList());
     }
 }

@@ -1,8 +1,5 @@
 package belt.http.swarm.service;
 
-import belt.model.preview.Proposal.Write;
-import belt.model.preview.Proposal.Step;
-import belt.model.preview.Finding;
 import belt.core.Secret;
 import belt.core.json.JsonObject;
 import belt.http.dto.OlderClient;
@@ -20,6 +17,9 @@ import belt.model.Service;
 import belt.model.ServiceId;
 import belt.model.ServiceSpec;
 import belt.model.image.LoginMatch;
+import belt.model.preview.Finding;
+import belt.model.preview.Proposal.Step;
+import belt.model.preview.Proposal.Write;
 import belt.model.scale.Autoscale;
 import belt.spec.ApiError;
 import belt.spec.ServiceDefaults;
@@ -135,7 +135,9 @@ public final class ServicesApi {
         ServiceSpec sent = read(exchange, Requests.body(exchange));
         ServiceSpec spec = sent.name().isEmpty() ? sent.withName(names.next()) : sent;
         new ServiceAdmission(exchange, cluster.store()).checkSpec(spec, null);
-        var _ = Consent.require(exchange, cluster.control(), new Step.PutService(spec, Write.CREATE));
+        var _ =
+                Consent.require(
+                        exchange, cluster.control(), new Step.PutService(spec, Write.CREATE));
         ServiceId id =
                 cluster.control().createService(spec.withRegistryAuth(registryAuth(exchange)));
         exchange.json(
@@ -181,7 +183,9 @@ public final class ServicesApi {
                 warnings.addAll(
                         Consent.require(
                                 exchange,
-                                cluster.control(), new Step.PutService(previous.restoredOver(service.spec()), Write.ROLLBACK)));
+                                cluster.control(),
+                                new Step.PutService(
+                                        previous.restoredOver(service.spec()), Write.ROLLBACK)));
             }
             cluster.control().rollbackService(service.id(), version);
         } else {
@@ -270,12 +274,18 @@ public final class ServicesApi {
         };
     }
 
-    private void remove(Exchange exchange, List<String> parts, LocalNode.Standing.Leading cluster) throws InterruptedException {
+    private void remove(Exchange exchange, List<String> parts, LocalNode.Standing.Leading cluster)
+            throws InterruptedException {
         Service service = cluster.store().read(view -> Lookup.service(view, parts.getFirst()));
         ReservedObjects.checkService(exchange, cluster.store(), service.spec());
-        // Docker's clients remove a stack's services in any order, and their response has no place for a warning.
+        // Docker's clients remove a stack's services in any order, and their response has no place
+        // for a warning.
         if (exchange.header(Finding.HEADER) != null) {
-            var _ = Consent.require(exchange, cluster.control(), new Step.RemoveService(service.spec().name()));
+            var _ =
+                    Consent.require(
+                            exchange,
+                            cluster.control(),
+                            new Step.RemoveService(service.spec().name()));
         }
         cluster.control().removeService(service.id());
         exchange.empty(200);

@@ -1,6 +1,5 @@
 package belt.model.deploy.request;
 
-import java.util.function.UnaryOperator;
 import belt.model.ClaimChange;
 import belt.model.FileSpec;
 import belt.model.NetworkSpec;
@@ -14,6 +13,7 @@ import belt.model.state.StackReleases;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /// One step of a {@link DeploymentRequest}. Specs refer to networks, secrets and configs by name. New steps are added at the end.

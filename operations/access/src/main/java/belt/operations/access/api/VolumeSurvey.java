@@ -9,14 +9,11 @@ import belt.model.NodeState;
 import belt.model.NodeVolumes;
 import belt.operations.workspace.invocation.Reporter;
 import java.time.Duration;
-import java.time.Instant;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Gatherers;
 

@@ -7,7 +7,6 @@ import java.util.List;
 /// Questions about risks, and refusals that are known beforehand. A plan asks nothing: it says what its run will ask for, or
 /// why it will be refused.
 public final class Risks {
-    
 
     private final Access access;
     private final Reporter out;

@@ -1,11 +1,10 @@
 package belt.operations.applications.adoption;
 
-import java.util.stream.Stream;
-import belt.model.NodeId;
-import belt.model.deploy.request.DeploymentStep;
 import belt.model.AdoptionRequest;
 import belt.model.ComposeContainer;
+import belt.model.NodeId;
 import belt.model.ServiceSpec;
+import belt.model.deploy.request.DeploymentStep;
 import belt.model.image.ClusterImage;
 import belt.model.image.ImageName;
 import belt.operations.applications.project.ProjectPlan;
@@ -27,6 +26,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /// The first step of a plan that replaces the containers of Docker Compose. It only describes the work: {@link Adopter} wraps the other steps.
 ///
@@ -165,7 +165,8 @@ public record Adoption(
                     Risk.CONFIG_CHANGE);
         }
         if (!opened.isEmpty()) {
-            risks.acceptByName("this gives more clients access to " + Risks.named(opened), Risk.EXPOSE);
+            risks.acceptByName(
+                    "this gives more clients access to " + Risks.named(opened), Risk.EXPOSE);
         }
     }
 
@@ -196,8 +197,12 @@ public record Adoption(
     public List<DeploymentStep> proposed() {
         var node = new NodeId(project.node().id());
         return Stream.concat(
-                        Stream.<DeploymentStep>of(new DeploymentStep.BeginAdoption(node, List.of(), claims)),
-                        claims.stream().map(volume -> new DeploymentStep.ReserveClaim(volume, node, /* adopt= */ true)))
+                        Stream.<DeploymentStep>of(
+                                new DeploymentStep.BeginAdoption(node, List.of(), claims)),
+                        claims.stream()
+                                .map(volume ->
+                                        new DeploymentStep.ReserveClaim(
+                                                volume, node, /* adopt= */ true)))
                 .toList();
     }
 

@@ -1,8 +1,8 @@
 package belt.operations.applications.deploy;
 
-import belt.core.ProblemCode;
 import belt.client.NodeSummary;
 import belt.core.BeltException;
+import belt.core.ProblemCode;
 import belt.model.preview.Finding;
 import belt.operations.access.api.Apis;
 import belt.operations.applications.service.ServiceProblem;

@@ -1,32 +1,29 @@
 package belt.operations.applications.deploy;
 
-import belt.operations.applications.stack.RollbackPlanner;
-import belt.operations.applications.stack.Predecessors;
-import belt.operations.workspace.invocation.Risks;
-import org.jspecify.annotations.Nullable;
-import belt.operations.applications.relocation.Forecast;
 import belt.client.ClusterClient;
-import belt.client.ServiceSummary;
 import belt.core.BeltException;
 import belt.model.ServiceSpec;
-import belt.model.exposure.Entrances;
 import belt.model.route.Route;
 import belt.operations.access.api.Apis;
 import belt.operations.applications.adoption.Adopter;
 import belt.operations.applications.adoption.Adoption;
 import belt.operations.applications.image.ImageBuilds;
 import belt.operations.applications.image.ServiceBuild;
+import belt.operations.applications.relocation.Forecast;
+import belt.operations.applications.stack.Predecessors;
+import belt.operations.applications.stack.RollbackPlanner;
 import belt.operations.applications.stack.StackPlan;
 import belt.operations.applications.stack.StackRun;
 import belt.operations.applications.stack.StackSpec;
 import belt.operations.applications.stack.VolumeEdits;
 import belt.operations.workspace.invocation.Reporter;
+import belt.operations.workspace.invocation.Risks;
 import belt.operations.workspace.state.Access;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /// Has the leader judge plans, and adds the checks that need this computer or the nodes' own APIs.
 /// Only the resulting {@link Deployment} executes them, so no command can skip a check.
@@ -46,7 +43,7 @@ public final class Deployer {
     private final DeploymentOperations leader;
     private final Reporter out;
     private final Access access;
- private final Risks risks;
+    private final Risks risks;
     private final ImageBuilds builds;
     private final Supplier<StackRun> runs;
     private final Supplier<Adopter> adopter;
@@ -55,7 +52,9 @@ public final class Deployer {
             RecoveryCheck recovery,
             DeploymentOperations leader,
             Reporter out,
-            Access access, Risks risks, ImageBuilds builds,
+            Access access,
+            Risks risks,
+            ImageBuilds builds,
             Supplier<StackRun> runs,
             Supplier<Adopter> adopter) {
         this.adopter = adopter;
@@ -64,7 +63,7 @@ public final class Deployer {
         this.leader = leader;
         this.out = out;
         this.access = access;
- this.risks = risks;
+        this.risks = risks;
         this.builds = builds;
         this.runs = runs;
     }
@@ -89,7 +88,12 @@ public final class Deployer {
     public Deployment check(StackPlan plan, StackSpec stack) throws InterruptedException {
         Collection<ServiceSpec> defined = stack.services().values();
         recovery.check(defined);
-        return check(List.of(plan), defined, stack.source().inactiveRoutes(), stack.source().builds(), new Nodes(Forecast.of(apis.recentManager()), false));
+        return check(
+                List.of(plan),
+                defined,
+                stack.source().inactiveRoutes(),
+                stack.source().builds(),
+                new Nodes(Forecast.of(apis.recentManager()), false));
     }
 
     /// Changes nothing.
@@ -109,10 +113,22 @@ public final class Deployer {
         var all = new StackPlan("", plans.stream().flatMap(plan -> plan.steps().stream()).toList());
         Adoption.findIn(all).ifPresent(adoption -> adoption.requireWhole(all));
         Forecast forecast = nodes.forecast();
-        var proposals = new Proposals(plans, defined, inactiveRoutes,
-                forecast == null ? Map.of() : Predecessors.of(apis.recentManager(), plans),
-                forecast == null ? null : forecast.asDryRun(!access.writes()));
-        var deployment = new Deployment(proposals, runs.get(), nodes, leader, adopter, new Consent(apis, out, risks), risks);
+        var proposals =
+                new Proposals(
+                        plans,
+                        defined,
+                        inactiveRoutes,
+                        forecast == null ? Map.of() : Predecessors.of(apis.recentManager(), plans),
+                        forecast == null ? null : forecast.asDryRun(!access.writes()));
+        var deployment =
+                new Deployment(
+                        proposals,
+                        runs.get(),
+                        nodes,
+                        leader,
+                        adopter,
+                        new Consent(apis, out, risks),
+                        risks);
         if (forecast == null) {
             deployment.judge();
             return deployment;
@@ -126,7 +142,8 @@ public final class Deployer {
         for (StackPlan plan : plans) {
             new VolumeEdits(apis).check(plan);
             if (plan.isRollback()) {
-                RollbackPlanner.requireSameData(plan.stack(), deployment.relocation().reassignments());
+                RollbackPlanner.requireSameData(
+                        plan.stack(), deployment.relocation().reassignments());
             }
         }
         if (!nodes.change()) {

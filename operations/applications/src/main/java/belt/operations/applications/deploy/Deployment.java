@@ -1,19 +1,17 @@
 package belt.operations.applications.deploy;
 
-import belt.operations.applications.relocation.Relocation;
-import belt.model.preview.Proposal;
-import belt.model.preview.Finding;
-import belt.model.preview.ConfirmedDeployment;
 import belt.core.BeltException;
 import belt.model.deploy.Expectation;
 import belt.model.deploy.request.DeploymentRequest;
-import belt.model.exposure.Entrances;
+import belt.model.preview.ConfirmedDeployment;
+import belt.model.preview.Finding;
 import belt.model.preview.Preview;
+import belt.model.preview.Proposal;
 import belt.operations.access.api.Apis;
 import belt.operations.applications.adoption.Adopter;
 import belt.operations.applications.adoption.Adoption;
+import belt.operations.applications.relocation.Relocation;
 import belt.operations.applications.service.DeploymentProblem;
-import belt.operations.applications.stack.NetworkStep;
 import belt.operations.applications.stack.StackPlan;
 import belt.operations.applications.stack.StackRun;
 import belt.operations.workspace.invocation.Risk;
@@ -42,9 +40,17 @@ public final class Deployment {
 
     /// The risks that the leader has named for the judged steps.
     private List<Finding> findings = List.of();
+
     private List<String> lostVariables = List.of();
 
-    Deployment(Proposals proposals, StackRun run, Deployer.Nodes nodes, DeploymentOperations leader, Supplier<Adopter> adopter, Consent consent, Risks risks) {
+    Deployment(
+            Proposals proposals,
+            StackRun run,
+            Deployer.Nodes nodes,
+            DeploymentOperations leader,
+            Supplier<Adopter> adopter,
+            Consent consent,
+            Risks risks) {
         this.proposals = proposals;
         this.consent = consent;
         this.risks = risks;
@@ -159,7 +165,9 @@ public final class Deployment {
             run.keepProtectedServices();
         }
         Optional<Adoption> adoption = Adoption.findIn(plan);
-        if ((!nodes.exist() || nodes.change()) && adoption.isEmpty()) { adopter.get().requireNothingToAdopt(plan); }
+        if ((!nodes.exist() || nodes.change()) && adoption.isEmpty()) {
+            adopter.get().requireNothingToAdopt(plan);
+        }
         Optional<Adopter.Prepared> adopted;
         try {
             StackPlan whole = plan.reassigning(reassignments);
@@ -180,7 +188,10 @@ public final class Deployment {
         // Builds and time have passed, so the leader may find more than it did in the preview.
         ConfirmedDeployment.Receipt receipt;
         do {
-            receipt = leader.submit(new ConfirmedDeployment(request, proposals.backgroundOf(plan), consent.subjects()));
+            receipt =
+                    leader.submit(
+                            new ConfirmedDeployment(
+                                    request, proposals.backgroundOf(plan), consent.subjects()));
             consent.confirm(receipt.findings());
         } while (!receipt.isStored());
         var submission = new Submission(request, leader);

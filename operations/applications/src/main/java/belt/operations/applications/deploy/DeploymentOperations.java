@@ -1,15 +1,12 @@
 package belt.operations.applications.deploy;
 
-import java.util.Objects;
-import java.util.concurrent.atomic.AtomicReference;
-import belt.model.preview.ConfirmedDeployment;
 import belt.client.ClientProblem;
 import belt.core.BeltException;
 import belt.core.CoreProblem;
 import belt.model.TypedResource;
 import belt.model.deploy.DeploymentState;
 import belt.model.deploy.Failure;
-import belt.model.deploy.request.DeploymentRequest;
+import belt.model.preview.ConfirmedDeployment;
 import belt.model.state.OpenAdoption;
 import belt.model.state.OperationRecord;
 import belt.operations.Progress;
@@ -22,6 +19,8 @@ import belt.operations.applications.service.LeaderReports;
 import belt.operations.workspace.invocation.Reporter;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicReference;
 
 /// Submits deployments to the leader, and gives `belt op` access to them. An ID may also name a stack, which means its latest deployment.
 public record DeploymentOperations(
@@ -30,10 +29,13 @@ public record DeploymentOperations(
     /// A submission whose response is lost is repeated.
     ConfirmedDeployment.Receipt submit(ConfirmedDeployment deployment) throws InterruptedException {
         var receipt = new AtomicReference<>(ConfirmedDeployment.Receipt.STORED);
-        polling.require("the leader has stored the deployment", CoreProblem.DEADLINE, () -> {
-            receipt.set(apis.recentManager().deployments().submit(deployment));
-            return true;
-        });
+        polling.require(
+                "the leader has stored the deployment",
+                CoreProblem.DEADLINE,
+                () -> {
+                    receipt.set(apis.recentManager().deployments().submit(deployment));
+                    return true;
+                });
         return Objects.requireNonNull(receipt.get());
     }
 

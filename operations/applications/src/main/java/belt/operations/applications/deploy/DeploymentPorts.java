@@ -329,13 +329,7 @@ public final class DeploymentPorts {
 
     /// The services with a port that the cluster has yet to choose.
     private List<String> unchosen() {
-        return expected.entrySet().stream()
-                .filter(service -> request.services().contains(service.getKey()))
-                .filter(service ->
-                        service.getValue().stream()
-                                .anyMatch(port -> !port.host() && port.published() == 0))
-                .map(Map.Entry::getKey)
-                .toList();
+        return PortRules.unchosen(expected).stream().filter(request.services()::contains).toList();
     }
 
     /// The ports that are known to be closed. If the firewall cannot be read, this warns about the new ports instead.

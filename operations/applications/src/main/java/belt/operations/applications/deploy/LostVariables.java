@@ -24,11 +24,14 @@ final class LostVariables {
     /// @param stored the specs that the deployment creates or updates
     /// @param builds by service name
     static List<String> find(
-            ClusterClient manager,
-            List<ServiceSpec> stored,
-            Map<String, ServiceBuild> builds) {
+            ClusterClient manager, List<ServiceSpec> stored, Map<String, ServiceBuild> builds) {
         var found = new ArrayList<String>();
- List<ServiceSummary> live = stored.isEmpty() || builds.values().stream().allMatch(each -> each.source().omittedDotEnvs().isEmpty()) ? List.of() : manager.services().list();
+        List<ServiceSummary> live =
+                stored.isEmpty()
+                                || builds.values().stream()
+                                        .allMatch(each -> each.source().omittedDotEnvs().isEmpty())
+                        ? List.of()
+                        : manager.services().list();
         for (ServiceSpec spec : stored) {
             ServiceBuild build = builds.get(spec.name());
             if (build == null) {

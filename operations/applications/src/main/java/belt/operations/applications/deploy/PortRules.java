@@ -60,6 +60,16 @@ public record PortRules(KeptRules kept, Reporter out) {
                 .toList();
     }
 
+    /// The services with a port of the routing mesh that the cluster has yet to choose.
+    public static List<String> unchosen(Map<String, List<PublishedPort>> services) {
+        return services.entrySet().stream()
+                .filter(service ->
+                        service.getValue().stream()
+                                .anyMatch(port -> !port.host() && port.published() == 0))
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
     /// The rules for the ports of a cluster file.
     ///
     /// @param others the ports of the services outside the file

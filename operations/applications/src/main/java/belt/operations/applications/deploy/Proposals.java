@@ -48,7 +48,9 @@ record Proposals(
         Background background =
                 background(
                         plans,
-                        spec -> Entrances.concerns(spec) || !new ServiceVolumes(spec).used().isEmpty());
+                        spec ->
+                                Entrances.concerns(spec)
+                                        || !new ServiceVolumes(spec).used().isEmpty());
         boolean reverts = plans.stream().anyMatch(StackPlan::isRollback);
         if (forecast == null) {
             var changes = ServiceChanges.of(Proposal.of(steps, reverts, background), List.of());

@@ -8,7 +8,6 @@ import belt.operations.access.api.SpecDiff;
 import belt.operations.applications.deploy.Deployment;
 import belt.operations.applications.object.ClusterObjects.NodeSettings;
 import belt.operations.applications.relocation.Forecast;
-import belt.operations.applications.relocation.Relocation;
 import belt.operations.applications.stack.LiveStack;
 import belt.operations.applications.stack.StackChecks;
 import belt.operations.applications.stack.StackPlan;

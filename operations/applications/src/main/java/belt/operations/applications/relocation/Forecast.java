@@ -1,7 +1,5 @@
 package belt.operations.applications.relocation;
 
-import java.util.stream.Stream;
-import belt.model.preview.Background;
 import belt.client.ClientProblem;
 import belt.client.ClusterClient;
 import belt.client.NodeSummary;
@@ -11,9 +9,8 @@ import belt.model.NodeId;
 import belt.model.NodeSpec;
 import belt.model.Role;
 import belt.model.ServiceSpec;
-import belt.model.ServiceVolumes;
 import belt.model.placement.HostFacts;
-import belt.model.placement.HostGroups;
+import belt.model.preview.Background;
 import belt.model.preview.Proposal;
 import belt.model.preview.Proposal.Fate;
 import belt.model.preview.Proposal.Step;
@@ -25,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /// Describes a change to the leader, which plays it through to find its refusals and risks, the data that stays behind, and the tasks
 /// that have no other place.
@@ -204,14 +202,23 @@ public final class Forecast {
         if (!changes && known.unchanged().isEmpty()) {
             return Relocation.NONE;
         }
-        Optional<Relocation> result = ask(new Proposal(
-                Stream.concat(steps.stream(), deployments.stream()).toList(), movesVolumes, reassignsClaims && changes,
-                reverts ? Proposal.Intent.REVERT : Proposal.Intent.CHANGE, known, dryRun, provisional));
+        Optional<Relocation> result =
+                ask(
+                        new Proposal(
+                                Stream.concat(steps.stream(), deployments.stream()).toList(),
+                                movesVolumes,
+                                reassignsClaims && changes,
+                                reverts ? Proposal.Intent.REVERT : Proposal.Intent.CHANGE,
+                                known,
+                                dryRun,
+                                provisional));
         return changes ? result.orElseThrow(Forecast::tooOld) : result.orElse(Relocation.NONE);
     }
 
     private static BeltException tooOld() {
-        return new BeltException.Refused(ClientProblem.NOT_UNDERSTOOD, "the managers' beltd is too old to check this change")
+        return new BeltException.Refused(
+                        ClientProblem.NOT_UNDERSTOOD,
+                        "the managers' beltd is too old to check this change")
                 .withDetail("nothing was changed; upgrade the cluster first")
                 .withRemedy("belt upgrade");
     }
@@ -234,7 +241,15 @@ public final class Forecast {
 
     private Optional<Relocation> findResult() {
         return mayEvict() || (intent != Proposal.Intent.PLACEMENT && !steps.isEmpty())
-                ? ask(new Proposal(steps, movesVolumes, reassignsClaims, intent, background, dryRun, provisional))
+                ? ask(
+                        new Proposal(
+                                steps,
+                                movesVolumes,
+                                reassignsClaims,
+                                intent,
+                                background,
+                                dryRun,
+                                provisional))
                 : Optional.of(Relocation.NONE);
     }
 

@@ -1,9 +1,9 @@
 package belt.operations.applications.relocation;
 
-import belt.model.preview.Finding;
 import belt.core.BeltException;
 import belt.core.NaturalOrder;
 import belt.model.placement.LocalMount;
+import belt.model.preview.Finding;
 import belt.model.preview.Preview;
 import belt.model.preview.Preview.Cause;
 import belt.model.preview.Preview.Data;
@@ -30,9 +30,11 @@ public record Relocation(Preview preview, String doubt) {
     /// No task is concerned.
     public static final Relocation NONE = new Relocation(Preview.NONE, "");
 
-    public List<Finding> findings() { return preview.findings(); }
+    public List<Finding> findings() {
+        return preview.findings();
+    }
 
- public List<Data> data() {
+    public List<Data> data() {
         return preview.data();
     }
 

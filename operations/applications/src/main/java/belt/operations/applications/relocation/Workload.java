@@ -7,7 +7,6 @@ import belt.model.placement.Candidate;
 import belt.model.placement.Capacity;
 import belt.model.placement.Demand;
 import belt.model.placement.Filter;
-import belt.model.placement.HostGroup;
 import belt.model.placement.Requirements;
 import java.util.Collection;
 import java.util.HashMap;

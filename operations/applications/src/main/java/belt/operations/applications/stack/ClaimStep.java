@@ -1,19 +1,17 @@
 package belt.operations.applications.stack;
 
-import belt.model.ProjectMount;
-import belt.operations.applications.relocation.PlannedNode;
-import belt.client.ClusterClient;
-import java.util.List;
 import belt.client.ClaimSummary;
-import belt.client.NodeSummary;
+import belt.client.ClusterClient;
 import belt.model.NodeId;
+import belt.model.ProjectMount;
 import belt.model.ServiceVolumes;
 import belt.model.deploy.request.DeploymentStep;
 import belt.model.placement.VolumeGroup;
 import belt.model.preview.Preview;
-import belt.operations.applications.relocation.Forecast;
+import belt.operations.applications.relocation.PlannedNode;
 import belt.operations.workspace.plan.Phrase;
 import belt.operations.workspace.plan.PlannedChange;
+import java.util.List;
 import java.util.Optional;
 
 /// Steps that concern the claims of a stack's volumes.
@@ -38,9 +36,17 @@ public sealed interface ClaimStep extends StackStep {
         public void execute(StackRun run) throws InterruptedException {
             if (ProjectMount.isNodePath(volume)) {
                 ClusterClient manager = run.manager();
-                VolumeState state = VolumeState.read(manager, manager.services().list(), group.services().stream().map(ServiceVolumes::spec).toList());
+                VolumeState state =
+                        VolumeState.read(
+                                manager,
+                                manager.services().list(),
+                                group.services().stream().map(ServiceVolumes::spec).toList());
                 if (!state.holders(volume).isEmpty()) {
-                    findHolder(state).ifPresent(node -> run.send(new DeploymentStep.ReserveClaim(volume, new NodeId(node.key()), false)));
+                    findHolder(state)
+                            .ifPresent(node ->
+                                    run.send(
+                                            new DeploymentStep.ReserveClaim(
+                                                    volume, new NodeId(node.key()), false)));
                     return;
                 }
             }
@@ -48,9 +54,12 @@ public sealed interface ClaimStep extends StackStep {
         }
 
         private Optional<PlannedNode> findHolder(VolumeState state) {
-            return state.isClaimed(volume) || state.services().stream().anyMatch(each -> each.mounts(volume))
+            return state.isClaimed(volume)
+                            || state.services().stream().anyMatch(each -> each.mounts(volume))
                     ? Optional.empty()
-                    : group.volumes().stream().flatMap(each -> state.holders(each).stream()).findFirst();
+                    : group.volumes().stream()
+                            .flatMap(each -> state.holders(each).stream())
+                            .findFirst();
         }
     }
 
@@ -68,7 +77,7 @@ public sealed interface ClaimStep extends StackStep {
 
         @Override
         public List<DeploymentStep> proposed() {
- return List.of(new DeploymentStep.ReleaseClaim(claim.volume()));
+            return List.of(new DeploymentStep.ReleaseClaim(claim.volume()));
         }
     }
 

@@ -1,12 +1,12 @@
 package belt.operations.applications.stack;
 
-import java.util.List;
 import belt.client.SharedFile;
 import belt.model.FileSpec;
 import belt.model.deploy.request.DeploymentStep;
 import belt.operations.workspace.plan.Phrase;
 import belt.operations.workspace.plan.PlannedChange;
 import belt.spec.json.SpecCodec;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -20,7 +20,7 @@ public sealed interface FileStep extends StackStep {
 
         @Override
         public List<DeploymentStep> proposed() {
- return List.of(new DeploymentStep.CreateFile(spec));
+            return List.of(new DeploymentStep.CreateFile(spec));
         }
 
         @Override
@@ -37,7 +37,7 @@ public sealed interface FileStep extends StackStep {
 
         @Override
         public List<DeploymentStep> proposed() {
- return List.of(new DeploymentStep.RelabelFile(file.id(), labels));
+            return List.of(new DeploymentStep.RelabelFile(file.id(), labels));
         }
 
         @Override
@@ -54,7 +54,7 @@ public sealed interface FileStep extends StackStep {
 
         @Override
         public List<DeploymentStep> proposed() {
- return List.of(new DeploymentStep.RemoveFile(file.id()));
+            return List.of(new DeploymentStep.RemoveFile(file.id()));
         }
     }
 }

@@ -24,7 +24,7 @@ public sealed interface NetworkStep extends StackStep {
 
         @Override
         public List<DeploymentStep> proposed() {
- return List.of(new DeploymentStep.CreateNetwork(spec));
+            return List.of(new DeploymentStep.CreateNetwork(spec));
         }
 
         @Override
@@ -86,7 +86,11 @@ public sealed interface NetworkStep extends StackStep {
         }
 
         private DeploymentStep among(List<NetworkSummary> networks) {
-            return new DeploymentStep.ReplaceNetwork(before.id(), before.requestedSpec(), InterimNetworks.specFor(this, networks), spec,
+            return new DeploymentStep.ReplaceNetwork(
+                    before.id(),
+                    before.requestedSpec(),
+                    InterimNetworks.specFor(this, networks),
+                    spec,
                     users.stream().map(DeploymentStep.ReplaceNetwork.Group::new).toList());
         }
 
@@ -104,7 +108,7 @@ public sealed interface NetworkStep extends StackStep {
 
         @Override
         public List<DeploymentStep> proposed() {
- return List.of(new DeploymentStep.RemoveNetwork(id));
+            return List.of(new DeploymentStep.RemoveNetwork(id));
         }
     }
 }

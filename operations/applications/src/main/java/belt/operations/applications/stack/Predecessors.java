@@ -1,12 +1,9 @@
 package belt.operations.applications.stack;
 
-import belt.client.ClaimSummary;
 import belt.client.ClusterClient;
 import belt.client.ServiceSummary;
 import belt.model.DataChange;
 import belt.model.Dialect;
-import belt.model.LocalVolume;
-import belt.model.NodeVolumes;
 import belt.model.ServiceSpec;
 import belt.model.TypedResource;
 import belt.model.image.ClusterImage;
@@ -23,11 +20,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Finds the earlier services that the new services of a deployment or rollback continue, so that the leader can compare their mounts. This
@@ -50,7 +44,10 @@ public final class Predecessors {
 
     private Map<String, ServiceSpec> find(ClusterClient manager, StackPlan plan) {
         List<ServiceSpec> deployed =
-                plan.steps().stream().filter(step -> !(step instanceof ServiceStep.UpdateService)).flatMap(step -> step.deployed().stream()).filter(spec ->
+                plan.steps().stream()
+                        .filter(step -> !(step instanceof ServiceStep.UpdateService))
+                        .flatMap(step -> step.deployed().stream())
+                        .filter(spec ->
                                 !ReleaseState.isOneOff(spec)
                                         && BackupSpecs.findVolume(spec).isEmpty())
                         .toList();

@@ -9,7 +9,6 @@ import belt.model.deploy.request.DeploymentStep;
 import belt.model.state.Release;
 import belt.model.state.StackReleases;
 import belt.operations.access.api.SpecDiff;
-import belt.operations.applications.relocation.Forecast;
 import belt.operations.workspace.plan.Phrase;
 import belt.operations.workspace.plan.PlannedChange;
 import java.util.List;
@@ -155,9 +154,14 @@ public sealed interface ReleaseStep extends StackStep {
         }
 
         @Override
-public List<DeploymentStep> proposed() { return creation.proposed(); }
+        public List<DeploymentStep> proposed() {
+            return creation.proposed();
+        }
 
-@Override public void execute(StackRun run) throws InterruptedException { creation.execute(run); }
+        @Override
+        public void execute(StackRun run) throws InterruptedException {
+            creation.execute(run);
+        }
 
         @Override
         public Optional<ServiceSpec> deployed() {

@@ -12,12 +12,10 @@ import belt.model.NetworkSpec;
 import belt.model.ProjectMount;
 import belt.model.ServiceSpec;
 import belt.model.ServiceVolumes;
-import belt.model.exposure.Entrances;
 import belt.model.preview.Preview;
 import belt.model.state.Release;
 import belt.model.state.StackReleases;
 import belt.operations.applications.bind.BindProblem;
-import belt.operations.applications.relocation.Relocation;
 import belt.operations.applications.service.Dependency;
 import belt.operations.applications.service.ServiceOutcome;
 import java.util.ArrayList;
@@ -39,11 +37,7 @@ public final class RollbackPlanner {
     /// @param deployment the id of the deployment that it reverts
     /// @param failed the services that did not keep running in the restored release either
     public record Rollback(
-            StackSpec restored,
-            StackPlan plan,
-            String deployment,
-            
-            List<String> failed) {}
+            StackSpec restored, StackPlan plan, String deployment, List<String> failed) {}
 
     private final ClusterClient manager;
     private final String stack;
@@ -121,7 +115,10 @@ public final class RollbackPlanner {
         if (!reassignments.isEmpty()) {
             Preview.Reassignment move = reassignments.getFirst();
             String volume = move.volumes().getFirst();
-            throw cannotRestore(stack, "its services ran on %s, but volume %s is on %s".formatted(move.to(), volume, move.from()))
+            throw cannotRestore(
+                            stack,
+                            "its services ran on %s, but volume %s is on %s"
+                                    .formatted(move.to(), volume, move.from()))
                     .withRemedy("belt volume move " + volume + " " + move.to());
         }
     }

@@ -6,9 +6,7 @@ import belt.model.ServiceId;
 import belt.model.ServiceSpec;
 import belt.model.deploy.Expectation;
 import belt.model.deploy.request.DeploymentStep;
-import belt.model.placement.HostGroups;
 import belt.operations.access.api.SpecDiff;
-import belt.operations.applications.relocation.Forecast;
 import belt.operations.applications.service.Dependency;
 import belt.operations.workspace.plan.Phrase;
 import belt.operations.workspace.plan.PlannedChange;
@@ -55,12 +53,13 @@ public sealed interface ServiceStep extends StackStep {
         }
 
         @Override
-public List<DeploymentStep> proposed() { return List.of(new DeploymentStep.CreateService(spec)); }
+        public List<DeploymentStep> proposed() {
+            return List.of(new DeploymentStep.CreateService(spec));
+        }
 
-@Override public void execute(StackRun run) throws InterruptedException {
-            run.send(
-                    new DeploymentStep.CreateService(
-                            run.withLogin(run.complete(spec, ""), spec)));
+        @Override
+        public void execute(StackRun run) throws InterruptedException {
+            run.send(new DeploymentStep.CreateService(run.withLogin(run.complete(spec, ""), spec)));
             run.noteCreated(spec);
         }
 
@@ -80,7 +79,7 @@ public List<DeploymentStep> proposed() { return List.of(new DeploymentStep.Creat
 
         @Override
         public List<DeploymentStep> proposed() {
- return List.of(new DeploymentStep.ReleasePorts(new ServiceId(id), ports));
+            return List.of(new DeploymentStep.ReleasePorts(new ServiceId(id), ports));
         }
     }
 
@@ -112,9 +111,12 @@ public List<DeploymentStep> proposed() { return List.of(new DeploymentStep.Creat
         }
 
         @Override
-public List<DeploymentStep> proposed() { return List.of(new DeploymentStep.UpdateService(new ServiceId(id), spec)); }
+        public List<DeploymentStep> proposed() {
+            return List.of(new DeploymentStep.UpdateService(new ServiceId(id), spec));
+        }
 
-@Override public void execute(StackRun run) throws InterruptedException {
+        @Override
+        public void execute(StackRun run) throws InterruptedException {
             run.keepGuardsOf(spec);
             ServiceSpec live = run.live(id);
             BackupSpecs.findPasswordWarning(live, spec).ifPresent(run.out()::warnOnce);
@@ -169,7 +171,7 @@ public List<DeploymentStep> proposed() { return List.of(new DeploymentStep.Updat
 
         @Override
         public List<DeploymentStep> proposed() {
- return List.of(new DeploymentStep.RerunJob(new ServiceId(job.id())));
+            return List.of(new DeploymentStep.RerunJob(new ServiceId(job.id())));
         }
     }
 
@@ -197,7 +199,7 @@ public List<DeploymentStep> proposed() { return List.of(new DeploymentStep.Updat
 
         @Override
         public List<DeploymentStep> proposed() {
- return List.of(new DeploymentStep.RemoveService(new ServiceId(id)));
+            return List.of(new DeploymentStep.RemoveService(new ServiceId(id)));
         }
     }
 }

@@ -1,6 +1,5 @@
 package belt.operations.applications.stack;
 
-import belt.model.exposure.RouteComparison;
 import belt.client.ServiceSummary;
 import belt.client.SharedFile;
 import belt.model.Dialect.Rule;
@@ -8,6 +7,7 @@ import belt.model.FileSpec;
 import belt.model.NetworkSpec;
 import belt.model.ServiceSpec;
 import belt.model.TaskSpec;
+import belt.model.exposure.RouteComparison;
 import belt.model.route.ProxyLabels;
 import belt.operations.workspace.plan.Phrase;
 import java.util.ArrayList;

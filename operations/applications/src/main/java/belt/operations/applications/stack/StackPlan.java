@@ -1,36 +1,27 @@
 package belt.operations.applications.stack;
 
-import belt.model.exposure.RouteComparison;
-import belt.model.deploy.request.DeploymentRequest;
-import java.util.Comparator;
-import belt.client.ClusterClient;
 import belt.client.ServiceSummary;
 import belt.core.BeltException;
 import belt.core.StackLabel;
 import belt.model.Deployment;
-import belt.model.NetworkSpec;
 import belt.model.ServiceSpec;
 import belt.model.ServiceVolumes;
-import belt.model.TaskBudget;
+import belt.model.deploy.request.DeploymentRequest;
+import belt.model.exposure.RouteComparison;
 import belt.model.preview.Preview;
-import belt.model.route.Route;
 import belt.operations.access.api.Apis;
 import belt.operations.applications.image.ServiceBuild;
-import belt.operations.applications.relocation.Forecast;
-import belt.operations.applications.relocation.Relocation;
 import belt.operations.applications.service.Dependency;
-import belt.operations.workspace.invocation.Reporter;
 import belt.operations.workspace.plan.Plan;
 import belt.operations.workspace.plan.PlannedChange;
 import java.util.ArrayList;
-import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -40,7 +31,8 @@ import java.util.stream.Stream;
 /// @param steps in the order of execution
 public record StackPlan(String stack, List<StackStep> steps) implements Plan<StackRun> {
     /// Orders services so that a protected route outlasts the routes that would receive its requests.
-    public static final Comparator<ServiceSummary> REMOVAL_ORDER = Comparator.comparing(ServiceSummary::spec, RouteComparison.REMOVAL_ORDER);
+    public static final Comparator<ServiceSummary> REMOVAL_ORDER =
+            Comparator.comparing(ServiceSummary::spec, RouteComparison.REMOVAL_ORDER);
 
     /// What becomes of a stack's objects that the files no longer name.
     public enum Leftovers {
@@ -113,7 +105,7 @@ public record StackPlan(String stack, List<StackStep> steps) implements Plan<Sta
     @Override
     public void execute(StackRun run) throws InterruptedException {
         run.begin(this);
-        
+
         for (StackStep step : steps) {
             run.checkStop();
             step.execute(run);
@@ -183,17 +175,19 @@ public record StackPlan(String stack, List<StackStep> steps) implements Plan<Sta
 
     /// Whether its services come from a Compose file, a cluster file or a release.
     public boolean isDeclared() {
-        return identity().isPresent() || services().anyMatch(spec -> spec.labels().containsKey(SpecHash.LABEL));
+        return identity().isPresent()
+                || services().anyMatch(spec -> spec.labels().containsKey(SpecHash.LABEL));
     }
 
     /// The state of the stack from which it was made; empty if its steps are valid for any.
     Optional<DeploymentRequest.Basis> findBasis() {
         return steps.stream()
-                .flatMap(step -> switch (step) {
-                    case ReleaseStep.RecordRelease release -> Stream.of(release.seen());
-                    case ReleaseStep.RestoreRelease release -> Stream.of(release.seen());
-                    default -> Stream.<ReleaseState>empty();
-                })
+                .flatMap(step ->
+                        switch (step) {
+                            case ReleaseStep.RecordRelease release -> Stream.of(release.seen());
+                            case ReleaseStep.RestoreRelease release -> Stream.of(release.seen());
+                            default -> Stream.<ReleaseState>empty();
+                        })
                 .map(ReleaseState::basis)
                 .findFirst();
     }

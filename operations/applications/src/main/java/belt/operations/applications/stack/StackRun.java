@@ -1,10 +1,6 @@
 package belt.operations.applications.stack;
 
-import java.util.function.UnaryOperator;
-import belt.model.Dialect;
-import belt.model.preview.Proposal;
 import belt.client.ClusterClient;
-import belt.client.NodeSummary;
 import belt.client.Read;
 import belt.client.ServiceSummary;
 import belt.client.TaskGroup;
@@ -14,6 +10,7 @@ import belt.core.RandomId;
 import belt.core.Secret;
 import belt.core.StopRequest;
 import belt.model.Deployment;
+import belt.model.Dialect;
 import belt.model.NodeId;
 import belt.model.ServiceId;
 import belt.model.ServiceSpec;
@@ -25,7 +22,7 @@ import belt.model.deploy.request.DeploymentStep;
 import belt.model.exposure.RouteComparison;
 import belt.model.image.ClusterImage;
 import belt.model.image.ImageName;
-import belt.model.placement.HostGroups;
+import belt.model.preview.Proposal;
 import belt.model.state.ImageTags;
 import belt.model.state.StackReleases;
 import belt.operations.access.api.Apis;
@@ -43,8 +40,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -69,7 +66,6 @@ public final class StackRun {
     /// The services whose images need no further inspection.
     private final Set<String> inspected = new HashSet<>();
 
-    
     private StackPlan current = new StackPlan("", List.of());
     private Draft draft = new Draft();
 
@@ -78,11 +74,11 @@ public final class StackRun {
         final List<DeploymentStep> steps = new ArrayList<>();
         final List<DeploymentStep> last = new ArrayList<>();
         final List<ServiceSpec> protectedServices = new ArrayList<>();
-        
+
         DeploymentKind kind = DeploymentKind.OTHER;
         DeploymentRequest.@Nullable Basis basis;
         List<String> migrations = List.of();
-        
+
         @Nullable List<ServiceSummary> live;
     }
 
@@ -204,14 +200,24 @@ public final class StackRun {
     ///
     /// @param predecessors by the name of a new service
     public Proposal.Step.Deploy propose(StackPlan plan, Map<String, ServiceSpec> predecessors) {
-        UnaryOperator<ServiceSpec> known = spec ->
-                !imageVolumes.containsKey(spec.name()) && !plan.isRollback()
-                        && spec.dialect().has(Dialect.Rule.PERSISTENT_ANONYMOUS_VOLUMES)
-                        && predecessors.get(spec.name()) instanceof ServiceSpec before
-                        ? AnonymousVolumes.withImageVolumes(spec, before.container().imageVolumes())
-                        : withVolumes(spec);
-        return new Proposal.Step.Deploy(plan.stack(), plan.findBasis().orElse(null),
-                plan.steps().stream().flatMap(step -> step.proposed().stream()).map(step -> step.changeSpec(known)).toList());
+        UnaryOperator<ServiceSpec> known =
+                spec ->
+                        !imageVolumes.containsKey(spec.name())
+                                        && !plan.isRollback()
+                                        && spec.dialect()
+                                                .has(Dialect.Rule.PERSISTENT_ANONYMOUS_VOLUMES)
+                                        && predecessors.get(spec.name())
+                                                instanceof ServiceSpec before
+                                ? AnonymousVolumes.withImageVolumes(
+                                        spec, before.container().imageVolumes())
+                                : withVolumes(spec);
+        return new Proposal.Step.Deploy(
+                plan.stack(),
+                plan.findBasis().orElse(null),
+                plan.steps().stream()
+                        .flatMap(step -> step.proposed().stream())
+                        .map(step -> step.changeSpec(known))
+                        .toList());
     }
 
     Images images() {
@@ -264,7 +270,6 @@ public final class StackRun {
 
     void inspectImages(ImageStep.InspectImages inspection) throws InterruptedException {
         inspectImages(inspection, current.steps());
-        
     }
 
     private void inspectImages(ImageStep.InspectImages inspection, List<StackStep> candidates)

@@ -1,8 +1,7 @@
 package belt.operations.applications.stack;
 
-import belt.model.deploy.request.DeploymentStep;
 import belt.model.ServiceSpec;
-import belt.operations.applications.relocation.Forecast;
+import belt.model.deploy.request.DeploymentStep;
 import belt.operations.workspace.plan.PlannedChange;
 import belt.operations.workspace.plan.Step;
 import belt.spec.json.SpecCodec;
@@ -60,8 +59,6 @@ public interface StackStep extends Step<StackRun> {
         public PlannedChange planned() {
             return PlannedChange.keep(kind, name, why);
         }
-
-        
     }
 
     /// The names of the containers outside the cluster that are stopped before any task starts.

@@ -1,19 +1,18 @@
 package belt.operations.data.volume;
 
-import belt.model.preview.Background;
-import belt.model.preview.Proposal;
-import belt.operations.applications.deploy.Consent;
-import belt.operations.applications.relocation.Forecast;
 import belt.client.ClusterClient;
 import belt.client.NodeSummary;
-import belt.client.ServiceSummary;
 import belt.core.BeltException;
 import belt.core.NameRanges;
 import belt.model.NodeState;
 import belt.model.TypedResource;
 import belt.model.backup.VolumeHandover;
+import belt.model.preview.Background;
+import belt.model.preview.Proposal;
 import belt.operations.access.api.Apis;
 import belt.operations.access.api.Polling;
+import belt.operations.applications.deploy.Consent;
+import belt.operations.applications.relocation.Forecast;
 import belt.operations.workspace.invocation.Reporter;
 import java.util.List;
 import java.util.Set;
