@@ -7,6 +7,8 @@ import belt.client.link.TcpTunnel;
 import belt.client.link.Upload;
 import belt.core.BeltException;
 import belt.core.Secret;
+import belt.core.codec.MalformedException;
+import belt.core.codec.RecordCodec;
 import belt.core.json.JsonObject;
 import belt.model.Deployment;
 import belt.model.preview.Finding;
@@ -15,6 +17,7 @@ import java.io.InputStream;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -187,8 +190,18 @@ final class ApiRequests {
     }
 
     /// For a request that changes nothing but needs a body, so a read-only client may send it.
-    JsonObject question(String path, JsonObject body) {
-        return object(wire.ask("POST", path, body.bytes()).body());
+    JsonObject question(String path, byte[] body) {
+        return object(wire.ask("POST", path, body).body());
+    }
+
+    /// The record in the member `Payload` of a response.
+    <T extends Record> T payload(Class<T> type, JsonObject response) {
+        try {
+            return RecordCodec.of(type)
+                    .decode(Base64.getDecoder().decode(response.text("Payload")));
+        } catch (MalformedException | IllegalArgumentException e) {
+            throw notUnderstood(new IOException(e.getMessage(), e));
+        }
     }
 
     /// The leader relays only requests that change nothing, so a read-only client may send this.

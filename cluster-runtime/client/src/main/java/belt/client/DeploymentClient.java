@@ -2,13 +2,11 @@ package belt.client;
 
 import belt.core.BeltException;
 import belt.core.ByteSize;
-import belt.core.codec.MalformedException;
 import belt.core.codec.RecordCodec;
-import belt.core.json.JsonObject;
 import belt.model.deploy.Report;
 import belt.model.deploy.WaitRequest;
 import belt.model.deploy.request.DeploymentRequest;
-import java.io.IOException;
+import belt.model.preview.ConfirmedDeployment;
 import java.util.Base64;
 import java.util.function.Consumer;
 
@@ -42,8 +40,15 @@ public final class DeploymentClient {
     }
 
     /// Can be repeated.
-    public void submit(DeploymentRequest request) {
-        byte[] body = RecordCodec.of(DeploymentRequest.class).encode(request);
+    ///
+    /// @throws BeltException the refusal that a request for one of its steps would get
+    public ConfirmedDeployment.Receipt submit(ConfirmedDeployment deployment) {
+        byte[] body = withinLimit(RecordCodec.of(ConfirmedDeployment.class).encode(deployment));
+        return api.payload(
+                ConfirmedDeployment.Receipt.class, api.object(api.send("POST", PATH, body).body()));
+    }
+
+    static byte[] withinLimit(byte[] body) {
         if (body.length > DeploymentRequest.MAX_BYTES) {
             throw new BeltException.InvalidInput(
                             ClientProblem.REFUSED,
@@ -54,7 +59,7 @@ public final class DeploymentClient {
                     .withDetail(
                             "create large secrets and configs separately, and declare them as external");
         }
-        api.send("POST", PATH, body);
+        return body;
     }
 
     /// @param untilApplied whether to stop when the deployment has made its changes
@@ -76,15 +81,6 @@ public final class DeploymentClient {
     }
 
     private void read(String path, Consumer<Report> reports) {
-        api.forEach(path, each -> reports.accept(decode(each)));
-    }
-
-    private Report decode(JsonObject report) {
-        try {
-            return RecordCodec.of(Report.class)
-                    .decode(Base64.getDecoder().decode(report.text("Payload")));
-        } catch (MalformedException | IllegalArgumentException e) {
-            throw api.notUnderstood(new IOException(e.getMessage(), e));
-        }
+        api.forEach(path, each -> reports.accept(api.payload(Report.class, each)));
     }
 }

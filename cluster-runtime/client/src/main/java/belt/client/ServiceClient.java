@@ -9,20 +9,16 @@ import belt.client.usage.ScalingSummary;
 import belt.client.usage.UsageSummary;
 import belt.core.BeltException;
 import belt.core.Secret;
-import belt.core.codec.MalformedException;
 import belt.core.codec.RecordCodec;
 import belt.core.json.JsonObject;
 import belt.model.ContainerFeatures;
 import belt.model.ServiceSpec;
-import belt.model.TaskBudget;
 import belt.model.image.LoginMatch;
 import belt.model.preview.Preview;
 import belt.model.preview.Proposal;
 import belt.spec.json.SpecCodec;
-import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -90,22 +86,6 @@ public final class ServiceClient {
     /// The ports that the routing mesh cannot publish, such as `22/tcp`.
     public List<String> reservedPorts() {
         return api.getObject(Read.RESERVED_PORTS.target()).texts("Ports");
-    }
-
-    /// The task limit and its current use.
-    public TaskBudget taskBudget() {
-        JsonObject budget = api.getObject(Read.TASK_BUDGET.target());
-        var demands = new HashMap<String, TaskBudget.Demand>();
-        for (JsonObject each : budget.objects("Services")) {
-            boolean perNode = each.has("TasksPerNode");
-            demands.put(
-                    each.text("Name"),
-                    new TaskBudget.Demand(
-                            each.number(perNode ? "TasksPerNode" : "Tasks"),
-                            perNode,
-                            each.number("Weight")));
-        }
-        return new TaskBudget(budget.number("Limit"), budget.number("Nodes"), demands);
     }
 
     /// A service's document with every default filled in.
@@ -332,21 +312,14 @@ public final class ServiceClient {
     ///
     /// @throws BeltException the refusal that a request for one of its services would get
     public Optional<Preview> preview(Proposal proposal) {
-        String payload =
-                Base64.getEncoder().encodeToString(RecordCodec.of(Proposal.class).encode(proposal));
+        byte[] body = DeploymentClient.withinLimit(RecordCodec.of(Proposal.class).encode(proposal));
         try {
-            JsonObject reply =
-                    api.question("/belt/v1/preview", JsonObject.empty().put(payload, "Payload"));
-            return Optional.of(
-                    RecordCodec.of(Preview.class)
-                            .decode(Base64.getDecoder().decode(reply.text("Payload"))));
+            return Optional.of(api.payload(Preview.class, api.question("/belt/v1/preview", body)));
         } catch (BeltException.NotFound e) {
             if (e.code() != ClientProblem.NOT_UNDERSTOOD) {
                 throw e;
             }
             return Optional.empty();
-        } catch (MalformedException | IllegalArgumentException e) {
-            throw api.notUnderstood(new IOException(e.getMessage(), e));
         }
     }
 }

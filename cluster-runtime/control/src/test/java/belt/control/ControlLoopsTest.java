@@ -6,6 +6,7 @@ import belt.control.slot.ImagePreparer;
 import belt.core.Deadline;
 import belt.model.ServiceId;
 import belt.model.TaskState;
+import belt.model.placement.Candidate;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
@@ -14,7 +15,8 @@ import org.junit.jupiter.api.Test;
 class ControlLoopsTest {
     private final SteppedCluster cluster = new SteppedCluster();
     private final ControlLoops loops =
-            new ControlLoops(cluster.store, cluster.log, cluster.clock, ImagePreparer.NONE);
+            new ControlLoops(
+                    cluster.store, cluster.log, cluster.clock, ImagePreparer.NONE, Candidate::of);
     private final AtomicBoolean stop = new AtomicBoolean();
 
     private boolean await(Deadline deadline, Deadline.Condition condition)

@@ -5,20 +5,17 @@ import belt.cli.command.Command;
 import belt.cli.command.Execution;
 import belt.cli.command.Opt;
 import belt.cli.command.RelocationGuard;
+import belt.cli.command.ServiceGuard;
 import belt.cli.command.Spec;
 import belt.client.ClusterClient;
 import belt.client.ServiceSummary;
-import belt.model.ContainerReuse;
 import belt.model.ProjectMount;
-import belt.model.ServiceVolumes;
 import belt.operations.applications.ApplicationsWiring;
 import belt.operations.applications.bind.BindConflicts;
 import belt.operations.applications.compose.Compose;
 import belt.operations.applications.compose.ProjectFileSources;
 import belt.operations.applications.deploy.Application;
 import belt.operations.applications.project.DeployedProject;
-import belt.operations.applications.relocation.Forecast;
-import belt.operations.applications.service.ForeignWriters;
 import belt.operations.applications.stack.EditedFiles;
 import belt.operations.workspace.plan.Phrase;
 import belt.operations.workspace.plan.PlannedChange;
@@ -67,13 +64,11 @@ final class ComposeRestart implements Command {
                                         || call.arguments().contains(deployed.key(each)))
                         .toList();
         EditedFiles edits = findEdits(call, manager, services);
-        new ForeignWriters(manager, call.out())
-                .check(services.stream().map(each -> each.spec().restarted()).toList());
-        Forecast forecast = Forecast.of(manager);
-        services.stream()
-                .filter(each -> !ContainerReuse.appliesTo(each.spec()))
-                .filter(each -> new ServiceVolumes(each.spec()).keepsData())
-                .forEach(each -> forecast.changeService(each.spec().forceUpdated()));
+        RelocationGuard guard =
+                ServiceGuard.checkRestart(
+                        call,
+                        manager,
+                        services.stream().map(each -> each.spec().restarted()).toList());
         return Execution.of(
                         call,
                         services,
@@ -88,9 +83,7 @@ final class ComposeRestart implements Command {
                 .namingCluster()
                 .unlessUnchanged(call.out()::nothingToDo)
                 .showing(call.out()::announce)
-                .guarded(
-                        new RelocationGuard(call, forecast.result()),
-                        RelocationGuard::confirmUpdate)
+                .guarded(guard, RelocationGuard::confirmUpdate)
                 .run(() -> {
                     if (!edits.uploads().steps().isEmpty()) {
                         new ApplicationsWiring(call.invocation())

@@ -4,13 +4,11 @@ import belt.cli.command.Call;
 import belt.cli.command.Command;
 import belt.cli.command.DeletedData;
 import belt.cli.command.Execution;
-import belt.cli.command.ExposureGuard;
 import belt.cli.command.Opt;
 import belt.cli.command.Spec;
-import belt.cli.command.stack.DeployRun;
+import belt.cli.command.stack.RemovalRun;
 import belt.client.ClusterClient;
 import belt.client.ServiceSummary;
-import belt.operations.applications.deploy.DeploymentPorts;
 import belt.operations.applications.project.ProjectLifecycle;
 import belt.operations.applications.stack.AnonymousVolumes;
 import belt.operations.applications.stack.LiveStack;
@@ -66,7 +64,7 @@ final class ComposeRm implements Command {
                         project.name(call),
                         new LiveStack(List.of(), List.of(), services),
                         List.of(new ReleaseStep.SaveRelease()));
-        DeploymentPorts ports = DeployRun.portsOfRemoval(call, List.of(plan));
+        RemovalRun run = RemovalRun.check(call, List.of(plan));
         VolumeDeletion deletion = new DataWiring(call.invocation()).volumeDeletion();
         List<VolumeDeletion.Target> targets =
                 call.has(volumes) && !services.isEmpty()
@@ -78,7 +76,7 @@ final class ComposeRm implements Command {
         List<String> deleted = targets.stream().map(VolumeDeletion.Target::volume).toList();
 
         var changes = new ArrayList<>(plan.planned());
-        changes.addAll(ports.plan());
+        changes.addAll(run.ports().plan());
         deleted.forEach(volume ->
                 changes.add(PlannedChange.remove("volume", volume, Phrase.note("with its data"))));
         Execution execution =
@@ -86,9 +84,7 @@ final class ComposeRm implements Command {
                         .namingCluster()
                         .unlessUnchanged(call.out()::nothingToDo)
                         .showing(call.out()::announce)
-                        .guarded(() ->
-                                ExposureGuard.confirmRemoval(
-                                        call, manager, List.of(plan), services))
+                        .deploying(run.deployment())
                         .guarded(() -> {
                             if (!deleted.isEmpty()) {
                                 new DeletedData(call).showVolumes(deleted);
@@ -111,7 +107,7 @@ final class ComposeRm implements Command {
                                         null,
                                         _ -> {});
                     }
-                    DeployRun.remove(call, plan, ports);
+                    run.execute(plan);
                     for (VolumeDeletion.Target target : targets) {
                         deletion.delete(target);
                     }

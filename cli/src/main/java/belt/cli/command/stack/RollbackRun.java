@@ -59,12 +59,6 @@ public final class RollbackRun {
                 execution ->
                         execution
                                 .guarded(() ->
-                                        RollbackChecks.checkPorts(
-                                                rollback.openedPorts(), call.risks()::accept))
-                                .guarded(() ->
-                                        RollbackChecks.checkRoutes(
-                                                rollback.openedRoutes(), call.risks()::accept))
-                                .guarded(() ->
                                         RollbackChecks.checkImages(
                                                 manager, plan, call.risks()::accept))
                                 .asking("Roll back stack " + stack + "?"),

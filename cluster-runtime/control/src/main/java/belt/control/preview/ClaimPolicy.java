@@ -16,7 +16,6 @@ import belt.model.placement.LocalMount;
 import belt.model.placement.Requirements;
 import belt.model.placement.VolumeGroup;
 import belt.model.preview.Preview;
-import belt.store.Action;
 import belt.store.View;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -201,10 +200,7 @@ final class ClaimPolicy {
     private void reassign(
             VolumeGroup group, List<Service> users, Node node, Node target, boolean evacuated) {
         for (String volume : group.volumes()) {
-            VolumeClaim claim =
-                    VolumeClaim.of(volume, target)
-                            .adoptingAs(VolumeLocations.newIdentity(view, volume));
-            copy.apply(new Action.PutClaim(claim, Action.ANY_VERSION));
+            copy.claim(volume, target.id());
             group.services().stream()
                     .filter(each -> each.uses(volume))
                     .forEach(each ->

@@ -3,19 +3,20 @@ package belt.control.update;
 import belt.control.slot.ImagePreparer;
 import belt.model.NodeId;
 import belt.model.NodeVolumes;
+import belt.model.Service;
 import belt.model.ServiceSpec;
 import belt.model.ServiceVolumes;
 import belt.model.TaskVolume;
 import belt.model.VolumeWriter;
 import belt.model.VolumeWriters;
 import belt.store.Store;
-import belt.store.View;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.stream.Stream;
 
 /// Keeps an update from stopping a task whose replacement the node would reject under the rule of {@link VolumeWriters}. The check follows
 /// the pull, which can take minutes.
@@ -61,19 +62,20 @@ public record WriterCheck(ImagePreparer images, Store store, Survey survey, Exec
         }
         return writers.foreignTo(service, claimed::contains).stream()
                 .filter(writer -> !writers.sharedBefore(service, writer))
-                .filter(writer -> store.read(view -> excludesOthers(view, writer)))
+                .filter(writer ->
+                        store.read(view ->
+                                excludesOthers(
+                                        view.services().stream().map(Service::spec), writer)))
                 .<Result>map(Result.VolumeInUse::new)
                 .findFirst()
                 .orElseGet(Result.Ready::new);
     }
 
     /// The task of a removed service is being stopped, and its node waits for that.
-    private static boolean excludesOthers(View view, VolumeWriter writer) {
+    public static boolean excludesOthers(Stream<ServiceSpec> services, VolumeWriter writer) {
         return !writer.task()
-                || view.services().stream()
-                        .filter(each -> each.spec().name().equals(writer.service()))
+                || services.filter(each -> each.name().equals(writer.service()))
                         .anyMatch(each ->
-                                new ServiceVolumes(each.spec())
-                                        .excludesOthersFrom(writer.source()));
+                                new ServiceVolumes(each).excludesOthersFrom(writer.source()));
     }
 }

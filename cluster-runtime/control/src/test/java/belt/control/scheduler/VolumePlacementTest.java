@@ -228,7 +228,7 @@ class VolumePlacementTest {
         NodeId chosen = places(web).getFirst();
         assertThatThrownBy(() -> update(jobs, spec("jobs", CLAIM)))
                 .hasMessageContaining("belt volume move --no-copy data NODE");
-        claims.put(List.of(new ClaimChange("data", 0, chosen, false, null, true)));
+        claims.put(List.of(new ClaimChange("data", 0, chosen, null, true)));
         update(jobs, spec("jobs", CLAIM));
         assertThat(places(jobs)).containsExactly(chosen);
     }
@@ -304,19 +304,12 @@ class VolumePlacementTest {
     @Test
     void aRestoredClaimDoesNotStartTasksWhileAnotherDataSetHasReplacedIt() {
         claims.put(
-                List.of(
-                        new ClaimChange(
-                                "data", 0, nodes.get(0), false, VolumeIdentity.create(), false)));
+                List.of(new ClaimChange("data", 0, nodes.get(0), VolumeIdentity.create(), false)));
         VolumeClaim backedUp = claim().orElseThrow();
         claims.put(
                 List.of(
                         new ClaimChange(
-                                "data",
-                                backedUp.meta().version(),
-                                nodes.get(1),
-                                false,
-                                null,
-                                true)));
+                                "data", backedUp.meta().version(), nodes.get(1), null, true)));
         report(
                 nodes.get(1),
                 new LocalVolume("data", false, claim().orElseThrow().identity(), false));
@@ -339,8 +332,7 @@ class VolumePlacementTest {
     @Test
     void aClaimFollowsAMachineThatReturnsWithAnotherId() {
         var copy = new LocalVolume("data", false, VolumeIdentity.create(), false);
-        claims.put(
-                List.of(new ClaimChange("data", 0, nodes.get(0), false, copy.identity(), false)));
+        claims.put(List.of(new ClaimChange("data", 0, nodes.get(0), copy.identity(), false)));
         ServiceId db = services.create(spec("db", CLAIM));
         cluster.propose(new Action.RemoveNode(nodes.get(0)));
         NodeId returned = cluster.join(Specs.node("node1")).id();

@@ -31,8 +31,10 @@ import belt.control.slot.TaskMoves;
 import belt.control.update.WriterCheck;
 import belt.core.BeltException;
 import belt.core.Loop;
+import belt.model.Node;
 import belt.model.NodeId;
 import belt.model.ServiceId;
+import belt.model.placement.Candidate;
 import belt.store.Proposer;
 import belt.store.Store;
 import java.time.Instant;
@@ -41,6 +43,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /// Everything that runs only on the leader, from gaining to losing leadership.
@@ -76,13 +79,14 @@ public final class LeaderRole implements AutoCloseable {
             ManagerDirectory managers,
             NodeId self,
             DispatcherSettings dispatching,
+            Function<Node, Candidate> candidates,
             InstantSource clock,
             Instant managerStarted) {
         this.membership = membership;
         this.images = new ImageTracker(store, clock);
         this.volumes = new VolumeSurveys();
         var preparer = new WriterCheck(images, store, volumes::ask, Thread::startVirtualThread);
-        this.loops = new ControlLoops(store, proposer, clock, preparer);
+        this.loops = new ControlLoops(store, proposer, clock, preparer, candidates);
         this.deployments =
                 new Deployments(
                         store,

@@ -6,6 +6,7 @@ import belt.control.allocator.PortAllocator;
 import belt.control.ca.CaLoader;
 import belt.control.dispatcher.DispatcherSettings;
 import belt.control.dispatcher.ManagerDirectory;
+import belt.control.image.ImagePlatforms;
 import belt.control.join.CaServer;
 import belt.control.migration.StateMigration;
 import belt.control.ops.ServiceOps;
@@ -18,7 +19,10 @@ import belt.daemon.config.DaemonProblem;
 import belt.daemon.trust.TrustRequests;
 import belt.model.ClusterId;
 import belt.model.ManagerLock;
+import belt.model.Node;
 import belt.model.NodeId;
+import belt.model.NodeVolumes;
+import belt.model.placement.Candidate;
 import belt.pki.Member;
 import belt.pki.tls.ChainCheck;
 import belt.pki.tls.CheckingTrustManager;
@@ -43,10 +47,14 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -90,6 +98,8 @@ public final class ManagerRole implements AutoCloseable {
     private final LockWatch lockWatch;
     private final DispatcherSettings dispatching;
     private final InstantSource clock;
+    private final ImagePlatforms platforms;
+    private final Function<Node, Candidate> candidates;
     private final Previews previews;
     private final ServiceOps services;
     private final Instant startedAt;
@@ -108,7 +118,11 @@ public final class ManagerRole implements AutoCloseable {
             Supplier<List<ManagerAddress>> told,
             InstantSource clock) {
         this.clock = clock;
-        this.previews = new Previews(store, clock);
+        this.candidates = config.builtIn().candidates();
+        this.platforms =
+                new ImagePlatforms(
+                        image -> leader().flatMap(role -> role.images().findArchitecture(image)));
+        this.previews = new Previews(store, clock, platforms, this::survey, candidates);
         this.startedAt = clock.instant();
         this.dispatching = config.timers().dispatcher();
         this.self = new NodeId(identity.get().nodeId());
@@ -264,8 +278,20 @@ public final class ManagerRole implements AutoCloseable {
         return services;
     }
 
+    public ImagePlatforms platforms() {
+        return platforms;
+    }
+
     public Previews previews() {
         return previews;
+    }
+
+    /// A client is waiting, so a slow node gets only as long as in one of its own requests.
+    private Map<NodeId, NodeVolumes> survey(Set<NodeId> nodes) throws InterruptedException {
+        LeaderRole role = leading.get();
+        return role == null || nodes.isEmpty()
+                ? Map.of()
+                : role.volumes().ask(nodes, ThreadLocalRandom.current().nextLong(Long.MAX_VALUE));
     }
 
     /// What runs only on the leader; empty if this manager does not lead.
@@ -298,6 +324,7 @@ public final class ManagerRole implements AutoCloseable {
                         directory,
                         self,
                         dispatching,
+                        candidates,
                         clock,
                         startedAt);
         role.dispatcher().follow(raft::stretch);

@@ -277,7 +277,7 @@ final class DataSimulation {
             VolumeIdentity identity,
             long content) {
         target.disk.stage(identity, content);
-        return new ClaimChange(claim.volume(), version, target.id, false, identity, false);
+        return new ClaimChange(claim.volume(), version, target.id, identity, false);
     }
 
     /// Does not wait for the old node, whose task may still run.
@@ -305,12 +305,7 @@ final class DataSimulation {
                     claim -> {
                         expected.put(claim.volume(), target.disk.read(claim.volume()));
                         return new ClaimChange(
-                                claim.volume(),
-                                claim.meta().version(),
-                                target.id,
-                                false,
-                                null,
-                                true);
+                                claim.volume(), claim.meta().version(), target.id, null, true);
                     });
         }
     }

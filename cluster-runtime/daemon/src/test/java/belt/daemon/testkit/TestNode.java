@@ -17,7 +17,9 @@ import belt.http.server.ApiHandler;
 import belt.http.swarm.node.LocalNode;
 import belt.model.Availability;
 import belt.model.ClusterSpec;
+import belt.model.Node;
 import belt.model.ResourceType;
+import belt.model.placement.Candidate;
 import belt.model.state.NodeCertificate;
 import belt.pki.Pem;
 import belt.store.Action;
@@ -36,6 +38,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -64,6 +67,7 @@ public final class TestNode {
     private final FakeMachine machine;
     private final ClusterClient api;
     private final List<BeltException> failures = new CopyOnWriteArrayList<>();
+    private volatile Predicate<Node> filter = _ -> true;
     private volatile @Nullable Daemon daemon;
     private volatile String lastId = "";
     private volatile Duration clockError = Duration.ZERO;
@@ -138,10 +142,21 @@ public final class TestNode {
                 machine.labels(),
                 "info",
                 machine.location(),
-                new DaemonConfig.BuiltIn(address, folder.resolve("log"), shared.timers()));
+                new DaemonConfig.BuiltIn(
+                        address,
+                        folder.resolve("log"),
+                        shared.timers(),
+                        node ->
+                                Candidate.of(node)
+                                        .withAvailable(node.usable() && filter.test(node))));
     }
 
     /// What it reports of itself.
+    /// Gives this manager's scheduler one more filter, of which no client can know.
+    public void filterNodes(Predicate<Node> passes) {
+        filter = passes;
+    }
+
     public FakeMachine machine() {
         return machine;
     }

@@ -32,7 +32,7 @@ public final class RouteComparison {
     public static final Comparator<ServiceSpec> REMOVAL_ORDER =
             Comparator.comparing(
                     service ->
-                            service.routes().stream().anyMatch(Route::isProtected)
+                            hasProtectedRoute(service)
                                     ? service.routes().stream().min(PRECEDENCE)
                                     : Optional.<Route>empty(),
                     (one, other) ->
@@ -47,6 +47,10 @@ public final class RouteComparison {
     }
 
     private RouteComparison() {}
+
+    public static boolean hasProtectedRoute(ServiceSpec service) {
+        return service.routes().stream().anyMatch(Route::isProtected);
+    }
 
     /// The hosts and paths that may be served to more clients once `restored` replaces `current`.
     ///

@@ -6,6 +6,7 @@ import belt.model.ServiceSpec;
 import belt.model.deploy.TimeLimit;
 import belt.operations.access.AccessWiring;
 import belt.operations.applications.adoption.Adopter;
+import belt.operations.applications.deploy.Consent;
 import belt.operations.applications.deploy.Deployer;
 import belt.operations.applications.deploy.DeploymentOperations;
 import belt.operations.applications.deploy.DeploymentPorts;
@@ -94,9 +95,14 @@ public final class ApplicationsWiring {
                 deploymentOperations(),
                 context.out(),
                 context.access(),
+                new WorkspaceWiring(context).risks(),
                 imageBuilds(logins.sendable()),
                 () -> stackRun(logins),
                 this::adopter);
+    }
+
+    public Consent consent() {
+        return new Consent(access.apis(), context.out(), new WorkspaceWiring(context).risks());
     }
 
     public Adopter adopter() {

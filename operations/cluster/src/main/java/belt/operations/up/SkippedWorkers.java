@@ -9,6 +9,7 @@ import belt.core.ShellWords;
 import belt.model.Availability;
 import belt.model.Dialect;
 import belt.model.ServiceVolumes;
+import belt.operations.applications.relocation.Relocation;
 import belt.operations.applications.stack.ServiceStep;
 import belt.operations.applications.stack.StackPlan;
 import belt.operations.up.clusterfile.ClusterFile;
@@ -52,7 +53,8 @@ public final class SkippedWorkers {
 
     /// Managers are never skipped. Neither are new workers that may have to take over tasks or volumes, that may already have the
     /// data of a new service, or that are checked before a purchase.
-    public SkippedWorkers(ClusterState cluster, ClusterFile file, Comparison plan) {
+    public SkippedWorkers(
+            ClusterState cluster, ClusterFile file, Comparison plan, Relocation relocation) {
         total = file.names().size() + plan.currentState().made().size();
         existing = plan.currentState().machines();
         file.machines().stream()
@@ -71,7 +73,7 @@ public final class SkippedWorkers {
                                 (a, b) -> a.isAfter(b) ? a : b);
                     }
                 });
-        boolean evicts = !plan.risks().relocation().reassignments().isEmpty();
+        boolean evicts = !relocation.reassignments().isEmpty();
         for (UpStep step : plan.steps()) {
             switch (step) {
                 case UpStep.Join join -> joining.addAll(join.names());

@@ -1,7 +1,9 @@
 package belt.operations.up;
 
+import belt.client.ClientProblem;
 import belt.core.BeltException;
 import belt.model.TaskBudget;
+import belt.operations.applications.stack.StackPlan;
 import belt.operations.up.clusterfile.ClusterFile;
 import belt.operations.workspace.cluster.ClusterProviders;
 import belt.operations.workspace.invocation.Reporter;
@@ -35,7 +37,13 @@ public record TaskLimitCheck(ClusterProviders providers, Reporter out) {
     }
 
     private static void reserve(TaskBudget budget, Comparison plan) {
-        plan.servicePlans().forEach(stack -> stack.reserveTasks(budget));
+        plan.servicePlans().stream()
+                .flatMap(StackPlan::services)
+                .flatMap(spec -> budget.tryPut(spec).stream())
+                .findFirst()
+                .ifPresent(message -> {
+                    throw new BeltException.InvalidInput(ClientProblem.REFUSED, message);
+                });
     }
 
     /// Assumes the maximum if the size of a manager is unknown.

@@ -13,6 +13,7 @@ import belt.model.state.StackReleases;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /// One step of a {@link DeploymentRequest}. Specs refer to networks, secrets and configs by name. New steps are added at the end.
@@ -32,6 +33,15 @@ public sealed interface DeploymentStep {
             case CreateService(var spec) -> Optional.of(spec);
             case UpdateService(_, var spec) -> Optional.of(spec);
             default -> Optional.empty();
+        };
+    }
+
+    /// This step with another spec for the service that it creates or updates.
+    default DeploymentStep changeSpec(UnaryOperator<ServiceSpec> change) {
+        return switch (this) {
+            case CreateService(var spec) -> new CreateService(change.apply(spec));
+            case UpdateService(var id, var spec) -> new UpdateService(id, change.apply(spec));
+            default -> this;
         };
     }
 
@@ -118,4 +128,7 @@ public sealed interface DeploymentStep {
 
     /// Has no effect unless the stack has an adoption that is not committed.
     record UndoAdoption() implements DeploymentStep {}
+
+    /// Asks the leader for a node that suits all services of a new volume. It stores a {@link ReserveClaim} instead, if there is one.
+    record PlaceClaim(String volume) implements DeploymentStep {}
 }

@@ -2,12 +2,13 @@ package belt.operations.applications.adoption;
 
 import belt.model.AdoptionRequest;
 import belt.model.ComposeContainer;
+import belt.model.NodeId;
 import belt.model.ServiceSpec;
+import belt.model.deploy.request.DeploymentStep;
 import belt.model.image.ClusterImage;
 import belt.model.image.ImageName;
 import belt.operations.applications.project.ProjectPlan;
 import belt.operations.applications.stack.ImageStep;
-import belt.operations.applications.stack.RouteExposure;
 import belt.operations.applications.stack.ServiceStep;
 import belt.operations.applications.stack.StackPlan;
 import belt.operations.applications.stack.StackRun;
@@ -25,6 +26,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /// The first step of a plan that replaces the containers of Docker Compose. It only describes the work: {@link Adopter} wraps the other steps.
 ///
@@ -162,7 +164,10 @@ public record Adoption(
                             .formatted(project.node().hostname(), Risks.named(differences)),
                     Risk.CONFIG_CHANGE);
         }
-        RouteExposure.confirmEntrances(opened, risks);
+        if (!opened.isEmpty()) {
+            risks.acceptByName(
+                    "this gives more clients access to " + Risks.named(opened), Risk.EXPOSE);
+        }
     }
 
     public String question() {
@@ -186,6 +191,19 @@ public record Adoption(
     @Override
     public List<String> stoppedContainers() {
         return project.containers().stream().map(ComposeContainer::name).toList();
+    }
+
+    @Override
+    public List<DeploymentStep> proposed() {
+        var node = new NodeId(project.node().id());
+        return Stream.concat(
+                        Stream.<DeploymentStep>of(
+                                new DeploymentStep.BeginAdoption(node, List.of(), claims)),
+                        claims.stream()
+                                .map(volume ->
+                                        new DeploymentStep.ReserveClaim(
+                                                volume, node, /* adopt= */ true)))
+                .toList();
     }
 
     @Override

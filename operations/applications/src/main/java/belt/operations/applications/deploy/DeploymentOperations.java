@@ -6,7 +6,7 @@ import belt.core.CoreProblem;
 import belt.model.TypedResource;
 import belt.model.deploy.DeploymentState;
 import belt.model.deploy.Failure;
-import belt.model.deploy.request.DeploymentRequest;
+import belt.model.preview.ConfirmedDeployment;
 import belt.model.state.OpenAdoption;
 import belt.model.state.OperationRecord;
 import belt.operations.Progress;
@@ -19,21 +19,24 @@ import belt.operations.applications.service.LeaderReports;
 import belt.operations.workspace.invocation.Reporter;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicReference;
 
 /// Submits deployments to the leader, and gives `belt op` access to them. An ID may also name a stack, which means its latest deployment.
 public record DeploymentOperations(
         Apis apis, Polling polling, Convergence convergence, Reporter out)
         implements LeaderOperations {
     /// A submission whose response is lost is repeated.
-    Submission submit(DeploymentRequest request) throws InterruptedException {
+    ConfirmedDeployment.Receipt submit(ConfirmedDeployment deployment) throws InterruptedException {
+        var receipt = new AtomicReference<>(ConfirmedDeployment.Receipt.STORED);
         polling.require(
                 "the leader has stored the deployment",
                 CoreProblem.DEADLINE,
                 () -> {
-                    apis.recentManager().deployments().submit(request);
+                    receipt.set(apis.recentManager().deployments().submit(deployment));
                     return true;
                 });
-        return new Submission(request, this);
+        return Objects.requireNonNull(receipt.get());
     }
 
     @Override

@@ -6,6 +6,7 @@ import belt.model.deploy.request.DeploymentStep;
 import belt.operations.workspace.plan.Phrase;
 import belt.operations.workspace.plan.PlannedChange;
 import belt.spec.json.SpecCodec;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -18,8 +19,8 @@ public sealed interface FileStep extends StackStep {
         }
 
         @Override
-        public void execute(StackRun run) throws InterruptedException {
-            run.send(new DeploymentStep.CreateFile(spec));
+        public List<DeploymentStep> proposed() {
+            return List.of(new DeploymentStep.CreateFile(spec));
         }
 
         @Override
@@ -35,8 +36,8 @@ public sealed interface FileStep extends StackStep {
         }
 
         @Override
-        public void execute(StackRun run) throws InterruptedException {
-            run.send(new DeploymentStep.RelabelFile(file.id(), labels));
+        public List<DeploymentStep> proposed() {
+            return List.of(new DeploymentStep.RelabelFile(file.id(), labels));
         }
 
         @Override
@@ -52,8 +53,8 @@ public sealed interface FileStep extends StackStep {
         }
 
         @Override
-        public void execute(StackRun run) throws InterruptedException {
-            run.send(new DeploymentStep.RemoveFile(file.id()));
+        public List<DeploymentStep> proposed() {
+            return List.of(new DeploymentStep.RemoveFile(file.id()));
         }
     }
 }

@@ -6,11 +6,9 @@ import belt.client.ServiceSummary;
 import belt.client.image.ClusterImageSummary;
 import belt.core.BeltException;
 import belt.model.ServiceSpec;
-import belt.model.exposure.Entrances;
 import belt.model.image.ClusterImage;
 import belt.model.image.ImageName;
 import belt.operations.workspace.invocation.Risk;
-import belt.operations.workspace.invocation.Risks;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -73,23 +71,6 @@ public final class RollbackChecks {
                 .flatMap(step -> step.deployed().stream())
                 .forEach(
                         restored -> secrets.confirm(current.get(restored.name()), restored, risks));
-    }
-
-    /// @param opened the ports that become public
-    public static void checkPorts(List<String> opened, BiConsumer<String, Risk> risks) {
-        if (!opened.isEmpty()) {
-            risks.accept(
-                    "the rollback makes " + Risks.named(opened) + " public again", Risk.EXPOSE);
-        }
-    }
-
-    /// @param opened the result of {@link Entrances#reopened}
-    public static void checkRoutes(List<String> opened, BiConsumer<String, Risk> risks) {
-        if (!opened.isEmpty()) {
-            risks.accept(
-                    "the rollback can give more clients access to " + Risks.named(opened),
-                    Risk.EXPOSE);
-        }
     }
 
     /// Finds a cluster image that the specs need and that no node has.
