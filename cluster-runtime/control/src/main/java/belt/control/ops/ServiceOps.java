@@ -71,6 +71,14 @@ public final class ServiceOps {
         return new ServiceOps(store, other, ports, capacity, clock, routes);
     }
 
+    /// @throws belt.core.BeltException.InvalidInput if the cluster cannot hold the service's tasks
+    public void requireCapacity(ServiceSpec spec) {
+        store.read(view -> {
+            capacity.check(view, spec);
+            return spec;
+        });
+    }
+
     /// Creates a service.
     ///
     /// @throws belt.core.BeltException.Conflict if the name is taken
@@ -265,7 +273,7 @@ public final class ServiceOps {
     }
 
     private Service fitting(View view, Service service) {
-        capacity.check(view, service);
+        capacity.check(view, service.spec());
         return service;
     }
 

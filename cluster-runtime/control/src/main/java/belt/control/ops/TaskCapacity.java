@@ -1,6 +1,6 @@
 package belt.control.ops;
 
-import belt.model.Service;
+import belt.model.ServiceSpec;
 import belt.model.TaskBudget;
 import belt.store.View;
 import java.util.HashMap;
@@ -17,13 +17,13 @@ public record TaskCapacity(long tasks) {
     /// Refuses a service that would take the cluster beyond this number. One that does not grow is never refused.
     ///
     /// @throws belt.core.BeltException.InvalidInput with the number that fits
-    void check(View view, Service service) {
+    void check(View view, ServiceSpec spec) {
         var demands = new HashMap<String, TaskBudget.Demand>();
         view.services()
                 .forEach(
                         each -> demands.put(each.spec().name(), TaskBudget.Demand.of(each.spec())));
         new TaskBudget(tasks, view.nodes().size(), demands)
-                .tryPut(service.spec())
+                .tryPut(spec)
                 .ifPresent(message -> {
                     throw SwarmTexts.tooManyTasks(message);
                 });

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /// Refuses a change before it stops or starts a task that its node would reject under the rule of {@link VolumeWriters}. Only the
 /// constructor reads the store.
@@ -29,7 +30,8 @@ final class ForeignWriters {
     private static final int MAX_SURVEYED = 100;
 
     /// @param starts false if it gets no new task, so that another writer causes only a warning
-    private record User(ServiceVolumes volumes, boolean starts) {}
+    /// @param affected the volumes that the change concerns
+    private record User(ServiceVolumes volumes, boolean starts, Predicate<String> affected) {}
 
     private final ServiceChanges changes;
     private final List<User> users = new ArrayList<>();
@@ -39,31 +41,33 @@ final class ForeignWriters {
     ForeignWriters(View view, Proposal proposal, ServiceChanges changes) {
         this.changes = changes;
         view.claims().forEach(claim -> claims.put(claim.volume(), claim.node()));
-        changes.stored().forEach(spec -> add(spec, startsTasks(spec)));
-        changes.background().unchanged().forEach(spec -> add(spec, false));
+        changes.stored().forEach(spec -> add(spec, startsTasks(spec), _ -> true));
+        changes.background().unchanged().forEach(spec -> add(spec, false, _ -> true));
+        if (!users.stream()
+                .allMatch(each -> claims.keySet().containsAll(each.volumes().listed()))) {
+            addPossibleHolders(view);
+        }
         for (Proposal.Step step : proposal.steps()) {
             if (step instanceof Proposal.Step.MoveVolume(var volume, var node)) {
                 claims.put(volume, node);
                 changes.current().values().stream()
                         .filter(spec -> new ServiceVolumes(spec).uses(volume))
-                        .forEach(spec -> add(spec, true));
+                        .forEach(spec -> add(spec, true, volume::equals));
             }
         }
         claims.forEach((volume, node) -> {
-            if (users.stream().anyMatch(each -> each.volumes().uses(volume))) {
+            if (users.stream()
+                    .anyMatch(
+                            each -> each.volumes().uses(volume) && each.affected().test(volume))) {
                 nodes.add(node);
             }
         });
-        if (!users.stream()
-                .allMatch(each -> claims.keySet().containsAll(each.volumes().listed()))) {
-            addPossibleHolders(view);
-        }
     }
 
-    private void add(ServiceSpec spec, boolean starts) {
+    private void add(ServiceSpec spec, boolean starts, Predicate<String> affected) {
         var volumes = new ServiceVolumes(spec);
         if (volumes.maxTasks() > 0 && !volumes.used().isEmpty()) {
-            users.add(new User(volumes, starts));
+            users.add(new User(volumes, starts, affected));
         }
     }
 
@@ -100,7 +104,10 @@ final class ForeignWriters {
             for (VolumeWriter writer :
                     writers.foreignTo(
                             service,
-                            volume -> service.needs(volume) && isClaimedOn(volume, node.id()))) {
+                            volume ->
+                                    service.needs(volume)
+                                            && user.affected().test(volume)
+                                            && isClaimedOn(volume, node.id()))) {
                 if (!isStopped(writer)
                         && WriterCheck.excludesOthers(
                                 changes.current().values().stream(), writer)) {

@@ -16,12 +16,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
-import java.util.stream.Gatherers;
 
 /// Asks the nodes what is in the way of a change outside the cluster's state. A node that does not answer stops nothing, because it applies
 /// the same rules when a task starts. Only the constructor reads the store.
 final class NodeChecks {
-    private static final int BATCH_SIZE = 100;
 
     private final ForeignWriters writers;
     private final PortsInUse ports;
@@ -49,16 +47,16 @@ final class NodeChecks {
     List<Finding> find(Survey survey, Map<String, NodeId> ties) throws InterruptedException {
         var findings = new ArrayList<Finding>();
         var taken = new ArrayList<Finding>();
-        for (List<Node> batch : nodes.stream().gather(Gatherers.windowFixed(BATCH_SIZE)).toList()) {
-            Map<NodeId, NodeVolumes> answers =
-                    survey.ask(batch.stream().map(Node::id).collect(Collectors.toSet()));
-            for (Node node : batch) {
-                VolumeWriters found = answers.getOrDefault(node.id(), NodeVolumes.NONE).writers();
-                if (found != null) {
-                    findings.addAll(writers.find(node, found));
-                    if (checksPorts && taken.isEmpty()) {
-                        ports.find(node, found.ports(), ties).ifPresent(taken::add);
-                    }
+        Map<NodeId, NodeVolumes> answers =
+                nodes.isEmpty()
+                        ? Map.of()
+                        : survey.ask(nodes.stream().map(Node::id).collect(Collectors.toSet()));
+        for (Node node : nodes) {
+            VolumeWriters found = answers.getOrDefault(node.id(), NodeVolumes.NONE).writers();
+            if (found != null) {
+                findings.addAll(writers.find(node, found));
+                if (checksPorts && taken.isEmpty()) {
+                    ports.find(node, found.ports(), ties).ifPresent(taken::add);
                 }
             }
         }

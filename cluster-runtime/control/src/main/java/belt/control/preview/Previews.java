@@ -21,8 +21,8 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/// Judges changes, and tells what they would do. The store's writers wait only while its objects are listed. One trial runs at a time, so
-/// that there is never more than one copy; nodes are asked after it.
+/// Judges changes, and tells what they would do. The store's writers wait only while its objects are listed. One preview and one submission
+/// are tried at a time, so that there are at most two copies and previews delay no deployment. Nodes are asked afterward.
 public final class Previews {
     private record Trial(Preview preview, FirstNodes firstNodes, List<Finding> findings) {}
 
@@ -31,7 +31,8 @@ public final class Previews {
     private final ImagePlatforms platforms;
     private final Survey survey;
     private final Function<Node, Candidate> candidates;
-    private final ReentrantLock turn = new ReentrantLock(true);
+    private final ReentrantLock previewing = new ReentrantLock(true);
+    private final ReentrantLock admitting = new ReentrantLock(true);
 
     public Previews(
             Store store,
@@ -49,7 +50,7 @@ public final class Previews {
     /// @param trusted whether the client's role may deploy. Others learn nothing about secrets, or about containers outside the cluster
     /// @throws belt.core.BeltException the refusal that a request for one of the steps would get
     public Preview of(Proposal proposal, boolean trusted) throws InterruptedException {
-        Trial trial = judge(proposal, trusted, PreviewRun::forecast);
+        Trial trial = judge(previewing, proposal, trusted, PreviewRun::forecast);
         return trial.preview().withFindings(trial.findings());
     }
 
@@ -65,7 +66,7 @@ public final class Previews {
     /// @param submit receives the request with the nodes of its new groups and claims, unless a finding stands against it
     public Receipt admit(ConfirmedDeployment deployment, Consumer<DeploymentRequest> submit)
             throws InterruptedException {
-        Trial trial = judge(deployment.proposal(), true, PreviewRun::chooseNodes);
+        Trial trial = judge(admitting, deployment.proposal(), true, PreviewRun::chooseNodes);
         Set<String> accepted = Set.copyOf(deployment.accepted());
         var receipt =
                 new Receipt(
@@ -82,7 +83,11 @@ public final class Previews {
         return receipt;
     }
 
-    private Trial judge(Proposal proposal, boolean trusted, Function<PreviewRun, Preview> finish)
+    private Trial judge(
+            ReentrantLock turn,
+            Proposal proposal,
+            boolean trusted,
+            Function<PreviewRun, Preview> finish)
             throws InterruptedException {
         ServiceRisks risks;
         NodeChecks checks;

@@ -123,9 +123,11 @@ final class TrialWrites {
                             || e.code() == ControlProblem.NETWORK_MISSING;
             boolean secret =
                     route && spec.settings().routeFiles(FileKind.SECRET).findAny().isPresent();
-            if (!(mendable && proposal.provisional()) && !(secret && !readsSecrets)) {
+            boolean enlarged = freesNetworks && e.code() == ControlProblem.NETWORK_FULL;
+            if (!(mendable && proposal.provisional()) && !(secret && !readsSecrets) && !enlarged) {
                 throw e;
             }
+            objects.services().requireCapacity(spec);
             storeUnchecked(spec);
         }
     }

@@ -34,7 +34,9 @@ public record Finding(Kind kind, String text, List<String> subjects, String deta
         /// A network whose traffic the nodes cannot filter. It is a risk only at a cloud, which the leader does not know of.
         METADATA("expose"),
         PORT_IN_USE(""),
-        FOREIGN_WRITER("");
+        FOREIGN_WRITER(""),
+        /// The change cannot be judged, because it was planned from an earlier state.
+        OUTDATED("");
 
         private final String risk;
 

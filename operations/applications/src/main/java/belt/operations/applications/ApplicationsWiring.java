@@ -90,14 +90,15 @@ public final class ApplicationsWiring {
     }
 
     public Deployer deployer(ImageLogins logins) {
+        ImageBuilds builds = imageBuilds(logins.sendable());
         return new Deployer(
                 recoveryCheck(),
                 deploymentOperations(),
                 context.out(),
                 context.access(),
                 new WorkspaceWiring(context).risks(),
-                imageBuilds(logins.sendable()),
-                () -> stackRun(logins),
+                builds,
+                () -> stackRun(logins, builds),
                 this::adopter);
     }
 
@@ -141,14 +142,14 @@ public final class ApplicationsWiring {
                 context.out());
     }
 
-    private StackRun stackRun(ImageLogins logins) {
+    private StackRun stackRun(ImageLogins logins, ImageBuilds builds) {
         return new StackRun(
                 access.apis(),
                 context.out(),
                 context.interrupts(),
                 new Images(context.out(), logins, context.environment().clock()),
                 imageDelivery(),
-                imageBuilds(logins.sendable()));
+                builds);
     }
 
     public MonitorStack monitor(ClusterClient manager) {

@@ -78,30 +78,40 @@ public final class DeploymentsApi {
                 | BeltException.InvalidInput
                 | BeltException.Conflict
                 | BeltException.NotFound e) {
-            // Its submission will wait for its turn, and then have the client plan again.
             if (proposal.steps().stream()
                     .noneMatch(step ->
                             step instanceof Proposal.Step.Deploy(var stack, var basis, _)
                                     && leading.control().isOutdated(stack, basis))) {
                 throw e;
             }
-            preview =
-                    leading.control()
-                            .preview(
-                                    proposal.withSteps(
-                                            proposal.steps().stream()
-                                                    .filter(step ->
-                                                            !(step instanceof Proposal.Step.Deploy))
-                                                    .toList()),
-                                    false)
-                            .withFindings(
-                                    proposal.dryRun()
-                                            ? List.of(
-                                                    Finding.warning(
-                                                            "the plan was not checked, because another command is changing its stack"))
-                                            : List.of());
+            preview = ofOutdated(proposal, leading);
         }
         respond(exchange, Preview.class, preview);
+    }
+
+    /// A single deployment is still submitted: it waits for its turn, and then has the client plan again. Anything more must not begin unchecked.
+    private static Preview ofOutdated(Proposal proposal, LocalNode.Standing.Leading leading)
+            throws InterruptedException {
+        String cause = "another command is changing its stack";
+        if (proposal.dryRun()) {
+            List<Proposal.Step> others =
+                    proposal.steps().stream()
+                            .filter(step -> !(step instanceof Proposal.Step.Deploy))
+                            .toList();
+            return leading.control()
+                    .preview(proposal.withSteps(others), false)
+                    .withFindings(
+                            List.of(Finding.warning("the plan was not checked, because " + cause)));
+        }
+        return proposal.steps().size() == 1 && !proposal.provisional()
+                ? Preview.NONE
+                : Preview.NONE.withFindings(
+                        List.of(
+                                Finding.refusal(
+                                        Finding.Kind.OUTDATED,
+                                        "the plan cannot be checked, because " + cause,
+                                        "",
+                                        "")));
     }
 
     private static <T extends Record> void respond(Exchange exchange, Class<T> type, T value) {

@@ -5,6 +5,7 @@ import belt.core.BeltException;
 import belt.core.ProblemCode;
 import belt.model.preview.Finding;
 import belt.operations.access.api.Apis;
+import belt.operations.applications.service.DeploymentProblem;
 import belt.operations.applications.service.ServiceProblem;
 import belt.operations.applications.stack.StackProblem;
 import belt.operations.workspace.invocation.Reporter;
@@ -12,11 +13,12 @@ import belt.operations.workspace.invocation.Risk;
 import belt.operations.workspace.invocation.Risks;
 import belt.provider.Machine;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Puts the leader's findings before the operator, for every command that changes services, and remembers what was accepted. Not
@@ -29,7 +31,7 @@ public final class Consent {
     private final Reporter out;
     private final Risks risks;
     private final Set<String> subjects = new LinkedHashSet<>();
-    private final Set<String> names = new TreeSet<>();
+    private final Set<Finding.Kind> kinds = EnumSet.noneOf(Finding.Kind.class);
 
     public Consent(Apis apis, Reporter out, Risks risks) {
         this.apis = apis;
@@ -46,6 +48,8 @@ public final class Consent {
                 case WARNING -> out.warnOnce(each.text());
                 case PORT_IN_USE -> throw refusal(StackProblem.PORT_IN_USE, each);
                 case FOREIGN_WRITER -> throw refusal(ServiceProblem.FOREIGN_WRITER, each);
+                case OUTDATED ->
+                        throw new BeltException.Conflict(DeploymentProblem.OUTDATED, each.text());
                 case DATA_LOSS, ENTRANCE, REOPENING, MISSING_ROUTE, METADATA -> {}
             }
         }
@@ -64,7 +68,7 @@ public final class Consent {
                 risks.acceptByName(each.text(), Risk.parseList(each.kind().risk()).getFirst());
                 subjects.addAll(each.subjects());
             }
-            names.add(each.kind().risk());
+            kinds.add(each.kind());
         }
     }
 
@@ -109,6 +113,10 @@ public final class Consent {
 
     /// For the writes of single services.
     public Set<String> riskNames() {
-        return Set.copyOf(names);
+        return kinds.stream().map(Finding.Kind::risk).collect(Collectors.toSet());
+    }
+
+    boolean hasAccepted(Finding.Kind kind) {
+        return kinds.contains(kind);
     }
 }

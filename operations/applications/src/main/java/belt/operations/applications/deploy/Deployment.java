@@ -3,6 +3,8 @@ package belt.operations.applications.deploy;
 import belt.core.BeltException;
 import belt.model.deploy.Expectation;
 import belt.model.deploy.request.DeploymentRequest;
+import belt.model.deploy.request.DeploymentStep;
+import belt.model.exposure.RouteComparison;
 import belt.model.preview.ConfirmedDeployment;
 import belt.model.preview.Finding;
 import belt.model.preview.Preview;
@@ -161,9 +163,7 @@ public final class Deployment {
         if (!plans.contains(plan)) {
             throw new BeltException.Bug("the plan of stack " + plan.stack() + " was not checked");
         }
-        if (has(Finding.Kind.MISSING_ROUTE)) {
-            run.keepProtectedServices();
-        }
+
         Optional<Adoption> adoption = Adoption.findIn(plan);
         if ((!nodes.exist() || nodes.change()) && adoption.isEmpty()) {
             adopter.get().requireNothingToAdopt(plan);
@@ -182,12 +182,17 @@ public final class Deployment {
         }
         apis.recentManager().endSnapshot();
         DeploymentRequest request = run.request(verification, leader.convergence().limit());
-        if (request.steps().isEmpty()) {
+        List<DeploymentStep> steps = request.steps();
+        if (steps.isEmpty()) {
             return Optional.empty();
         }
         // Builds and time have passed, so the leader may find more than it did in the preview.
         ConfirmedDeployment.Receipt receipt;
         do {
+            if (consent.hasAccepted(Finding.Kind.MISSING_ROUTE)
+                    || has(Finding.Kind.MISSING_ROUTE)) {
+                request = request.withSteps(keepingProtected(steps));
+            }
             receipt =
                     leader.submit(
                             new ConfirmedDeployment(
@@ -197,5 +202,16 @@ public final class Deployment {
         var submission = new Submission(request, leader);
         adopted.ifPresent(each -> submission.whenApplied(() -> adopter.get().complete(each)));
         return Optional.of(submission);
+    }
+
+    /// For plans that leave a protected route missing for a while. Removing the route's new service after a failure would reopen the gap.
+    private static List<DeploymentStep> keepingProtected(List<DeploymentStep> steps) {
+        return steps.stream()
+                .flatMap(step ->
+                        step instanceof DeploymentStep.CreateService(var spec)
+                                        && RouteComparison.hasProtectedRoute(spec)
+                                ? Stream.<DeploymentStep>of(step, new DeploymentStep.KeepCreated())
+                                : Stream.of(step))
+                .toList();
     }
 }

@@ -55,7 +55,6 @@ public final class StackRun {
     private final Images images;
     private final ImageDelivery delivery;
     private final ImageBuilds builds;
-    private boolean keepsProtected;
 
     /// The images whose digests were unknown when the plan was made, by name.
     private final Map<String, PinnedImage> pinned = new HashMap<>();
@@ -412,17 +411,9 @@ public final class StackRun {
         return spec.withRegistryAuth(login.reveal().isEmpty() ? null : login);
     }
 
-    /// For plans that leave a protected route missing for a while. Removing the route's new service after a failure would reopen the gap.
-    public void keepProtectedServices() {
-        keepsProtected = true;
-    }
-
     void noteCreated(ServiceSpec service) {
         if (RouteComparison.hasProtectedRoute(service)) {
             draft.protectedServices.add(service);
-            if (keepsProtected) {
-                send(new DeploymentStep.KeepCreated());
-            }
         }
     }
 
