@@ -432,7 +432,7 @@ class MissingRoutesTest {
                 provider: fake
                 machines: [{name: node1, role: manager, size: 512mb}]
                 services:
-                  web: {image: hello, replicas: 2, networks: [front], labels: {belt.route.a.host: a.test}}
+                  web: {image: hello, replicas: 2, networks: [front], labels: {belt.route.a.host: a.test, belt.route.b.path: /old}}
                   staff:
                     image: hello
                     networks: [front]

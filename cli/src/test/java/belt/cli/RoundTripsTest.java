@@ -28,6 +28,8 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// Everyday commands take few sequential round trips, and as many for twenty services as for two.
 @Tag("slow")
@@ -107,11 +109,17 @@ class RoundTripsTest {
                 "compose up -d");
     }
 
-    @Test
-    void ofAChangedProject() throws Exception {
+    /// The secrets are compared on connections of their own.
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "10 | volumes: ['data#:/data']",
+                "11 | secrets: [key#], volumes: ['data#:/data']"
+            })
+    void ofAChangedProject(int limit, String settings) throws Exception {
         startAlone();
-        String service =
-                "web#: {build: app, volumes: ['data#:/data'], secrets: [key#], environment: [A=%d]}";
+        String service = "web#: {build: app, " + settings + ", environment: [A=%d]}";
         for (int count : List.of(2, 20)) {
             writeProject(count, service.formatted(0));
             StoredBuilds.store(cluster, 1);
@@ -120,7 +128,7 @@ class RoundTripsTest {
             var edits = new AtomicInteger();
 
             within(
-                    10,
+                    limit,
                     0,
                     "compose up -d",
                     () -> writeProject(count, service.formatted(edits.incrementAndGet())));

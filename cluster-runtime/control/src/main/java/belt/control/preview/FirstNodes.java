@@ -25,6 +25,7 @@ import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
@@ -190,13 +191,16 @@ final class FirstNodes {
     DeploymentStep applyTo(DeploymentStep step) {
         return switch (step) {
             case DeploymentStep.CreateService(var spec)
-                    when homes.get(spec.name()) instanceof NodeId node
-                            && spec.settings().firstNode().isEmpty() ->
+                    when homes.containsKey(spec.name()) && spec.settings().firstNode().isEmpty() ->
                     new DeploymentStep.CreateService(
-                            spec.withSettings(spec.settings().withFirstNode(node.value())));
-            case DeploymentStep.PlaceClaim(var volume)
-                    when claims.get(volume) instanceof NodeId node ->
-                    new DeploymentStep.ReserveClaim(volume, node, false);
+                            spec.withSettings(
+                                    spec.settings()
+                                            .withFirstNode(
+                                                    Objects.requireNonNull(homes.get(spec.name()))
+                                                            .value())));
+            case DeploymentStep.PlaceClaim(var volume) when claims.containsKey(volume) ->
+                    new DeploymentStep.ReserveClaim(
+                            volume, Objects.requireNonNull(claims.get(volume)), false);
             default -> step;
         };
     }

@@ -339,10 +339,12 @@ class PreviewsTest {
     void aProjectOf500ServicesIsJudgedAsAWhole() throws InterruptedException {
         start(2000, 2000, 990);
         found();
-        var steps =
-                new ArrayList<DeploymentStep>(
-                        List.of(new DeploymentStep.CreateNetwork(NetworkSpec.overlay("front"))));
+        var steps = new ArrayList<DeploymentStep>();
         for (int i = 0; i < 500; i++) {
+            String network = "front" + i / 50;
+            if (i % 50 == 0) {
+                steps.add(new DeploymentStep.CreateNetwork(NetworkSpec.overlay(network)));
+            }
             steps.add(
                     new DeploymentStep.CreateService(
                             reserving("shop_s" + i, 1, 10)
@@ -355,7 +357,7 @@ class PreviewsTest {
                                             task.withNetworks(
                                                     List.of(
                                                             new NetworkAttachmentConfig(
-                                                                    "front", List.of(),
+                                                                    network, List.of(),
                                                                     Map.of()))))));
         }
 

@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -69,8 +70,8 @@ public record ServiceChanges(
             List<Entry> entries,
             List<NetworkSpec> networks) {
         switch (step) {
-            case DeploymentStep.RemoveService(var id) when names.get(id) instanceof String name ->
-                    entries.add(new Entry(name, null));
+            case DeploymentStep.RemoveService(var id) when names.containsKey(id) ->
+                    entries.add(new Entry(Objects.requireNonNull(names.get(id)), null));
             case DeploymentStep.CreateNetwork(var spec) -> networks.add(spec);
             case DeploymentStep.ReplaceNetwork replacement -> networks.add(replacement.spec());
             default -> step.deployed().ifPresent(spec -> entries.add(new Entry(spec.name(), spec)));

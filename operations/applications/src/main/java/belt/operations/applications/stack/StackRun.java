@@ -201,16 +201,17 @@ public final class StackRun {
     /// @param predecessors by the name of a new service
     public Proposal.Step.Deploy propose(StackPlan plan, Map<String, ServiceSpec> predecessors) {
         UnaryOperator<ServiceSpec> known =
-                spec ->
-                        !imageVolumes.containsKey(spec.name())
-                                        && !plan.isRollback()
-                                        && spec.dialect()
-                                                .has(Dialect.Rule.PERSISTENT_ANONYMOUS_VOLUMES)
-                                        && predecessors.get(spec.name())
-                                                instanceof ServiceSpec before
-                                ? AnonymousVolumes.withImageVolumes(
-                                        spec, before.container().imageVolumes())
-                                : withVolumes(spec);
+                spec -> {
+                    ServiceSpec before =
+                            plan.isRollback() || imageVolumes.containsKey(spec.name())
+                                    ? null
+                                    : predecessors.get(spec.name());
+                    return before != null
+                                    && spec.dialect().has(Dialect.Rule.PERSISTENT_ANONYMOUS_VOLUMES)
+                            ? AnonymousVolumes.withImageVolumes(
+                                    spec, before.container().imageVolumes())
+                            : withVolumes(spec);
+                };
         return new Proposal.Step.Deploy(
                 plan.stack(),
                 plan.findBasis().orElse(null),
