@@ -3,7 +3,7 @@ package belt.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import belt.model.image.ClusterImage;
-import belt.operations.applications.stack.TagRecorder;
+import belt.operations.applications.stack.image.TagRecorder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AutoClose;

@@ -9,7 +9,7 @@ import belt.operations.applications.ApplicationsWiring;
 import belt.operations.applications.deploy.Consent;
 import belt.operations.applications.relocation.Forecast;
 import belt.operations.applications.relocation.Relocation;
-import belt.operations.applications.stack.RollbackChecks;
+import belt.operations.applications.stack.release.RollbackChecks;
 import belt.operations.workspace.invocation.Risk;
 import java.util.List;
 import java.util.Objects;

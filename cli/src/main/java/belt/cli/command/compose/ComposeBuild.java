@@ -14,7 +14,7 @@ import belt.operations.applications.image.BuiltImages;
 import belt.operations.applications.image.ImageBuilds;
 import belt.operations.applications.image.ServiceBuild;
 import belt.operations.applications.stack.StackSpec;
-import belt.operations.applications.stack.TagRecorder;
+import belt.operations.applications.stack.image.TagRecorder;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;

@@ -25,7 +25,7 @@ import belt.operations.applications.project.RemovalScope;
 import belt.operations.applications.service.DeploymentProblem;
 import belt.operations.applications.stack.AnonymousVolumes;
 import belt.operations.applications.stack.LiveStack;
-import belt.operations.applications.stack.TagRecorder;
+import belt.operations.applications.stack.image.TagRecorder;
 import belt.operations.data.DataWiring;
 import belt.operations.data.volume.VolumeDeletion;
 import belt.operations.workspace.cluster.HelloSource;

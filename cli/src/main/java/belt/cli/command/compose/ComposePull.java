@@ -14,7 +14,7 @@ import belt.operations.applications.compose.Compose;
 import belt.operations.applications.compose.ProjectImages;
 import belt.operations.applications.compose.ServiceGraph;
 import belt.operations.applications.image.BuiltImages;
-import belt.operations.applications.stack.ImagePulls;
+import belt.operations.applications.stack.planner.ImagePulls;
 import belt.operations.applications.stack.PullPolicy;
 import belt.operations.applications.stack.StackSpec;
 import belt.operations.workspace.plan.Phrase;

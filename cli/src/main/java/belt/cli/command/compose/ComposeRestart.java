@@ -16,7 +16,7 @@ import belt.operations.applications.compose.Compose;
 import belt.operations.applications.compose.ProjectFileSources;
 import belt.operations.applications.deploy.Application;
 import belt.operations.applications.project.DeployedProject;
-import belt.operations.applications.stack.EditedFiles;
+import belt.operations.applications.stack.mount.EditedFiles;
 import belt.operations.workspace.plan.Phrase;
 import belt.operations.workspace.plan.PlannedChange;
 import java.time.Duration;

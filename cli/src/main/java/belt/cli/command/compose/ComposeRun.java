@@ -31,7 +31,7 @@ import belt.operations.applications.copy.RunMount;
 import belt.operations.applications.copy.WritingWords;
 import belt.operations.applications.project.OneOff;
 import belt.operations.applications.project.ProjectPlan;
-import belt.operations.applications.stack.StackPlan;
+import belt.operations.applications.stack.plan.StackPlan;
 import belt.operations.workspace.invocation.RequestProblem;
 import belt.operations.workspace.invocation.Risks;
 import java.nio.file.Path;

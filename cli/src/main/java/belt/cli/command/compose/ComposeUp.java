@@ -10,7 +10,7 @@ import belt.cli.problem.CliProblem;
 import belt.core.BeltException;
 import belt.operations.applications.deploy.DeploymentWait;
 import belt.operations.applications.image.ImageProblem;
-import belt.operations.applications.stack.StackPlan;
+import belt.operations.applications.stack.plan.StackPlan;
 import belt.operations.applications.stack.StackSpec;
 import java.time.Duration;
 import java.time.Instant;

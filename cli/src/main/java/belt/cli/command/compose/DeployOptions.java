@@ -1,5 +1,6 @@
 package belt.cli.command.compose;
 
+import belt.operations.applications.stack.Leftovers;
 import belt.cli.command.Call;
 import belt.cli.command.Globals;
 import belt.cli.command.Opt;
@@ -12,13 +13,13 @@ import belt.operations.applications.compose.Compose;
 import belt.operations.applications.deploy.Application;
 import belt.operations.applications.project.FormerStack;
 import belt.operations.applications.project.ProjectPlan;
-import belt.operations.applications.stack.Images;
+import belt.operations.applications.stack.image.Images;
 import belt.operations.applications.stack.LiveStack;
-import belt.operations.applications.stack.PublishedImages;
+import belt.operations.applications.stack.image.PublishedImages;
 import belt.operations.applications.stack.PullPolicy;
-import belt.operations.applications.stack.RunImages;
-import belt.operations.applications.stack.StackPlan;
-import belt.operations.applications.stack.StackPlanner;
+import belt.operations.applications.stack.image.RunImages;
+import belt.operations.applications.stack.plan.StackPlan;
+import belt.operations.applications.stack.planner.StackPlanner;
 import belt.operations.applications.stack.StackSpec;
 import belt.operations.workspace.invocation.Risks;
 import java.util.HashMap;
@@ -128,8 +129,8 @@ final class DeployOptions {
         var options =
                 new StackPlanner.Options(
                         call.has(removeOrphans)
-                                ? StackPlan.Leftovers.PRUNE
-                                : StackPlan.Leftovers.KEEP,
+                                ? Leftovers.PRUNE
+                                : Leftovers.KEEP,
                         Images.Resolve.CHANGED);
         Set<String> recreated =
                 recreate

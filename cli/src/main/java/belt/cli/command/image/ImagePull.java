@@ -9,7 +9,7 @@ import belt.core.Secret;
 import belt.model.image.ClusterImage;
 import belt.operations.applications.ApplicationsWiring;
 import belt.operations.applications.image.ImageDelivery;
-import belt.operations.applications.stack.RegistryLogins;
+import belt.operations.applications.stack.image.RegistryLogins;
 import belt.operations.workspace.plan.Phrase;
 import belt.operations.workspace.plan.PlannedChange;
 

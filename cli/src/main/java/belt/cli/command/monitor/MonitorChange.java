@@ -7,7 +7,7 @@ import belt.operations.access.api.Apis;
 import belt.operations.applications.ApplicationsWiring;
 import belt.operations.applications.deploy.Deployment;
 import belt.operations.applications.monitor.PushAddress;
-import belt.operations.applications.stack.StackPlan;
+import belt.operations.applications.stack.plan.StackPlan;
 import belt.operations.machines.MachinesWiring;
 import belt.operations.machines.firewall.RuleChange;
 import belt.operations.workspace.cluster.ClusterContext;

@@ -13,7 +13,7 @@ import belt.core.ShellWords;
 import belt.model.NetworkSpec;
 import belt.net.Cidr;
 import belt.operations.access.api.Apis;
-import belt.operations.applications.stack.NetworkStep;
+import belt.operations.applications.stack.plan.NetworkStep;
 import belt.operations.workspace.invocation.RequestProblem;
 import belt.spec.json.SpecCodec;
 import java.util.List;

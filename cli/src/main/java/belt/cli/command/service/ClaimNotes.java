@@ -4,9 +4,9 @@ import belt.cli.command.Call;
 import belt.client.ClusterClient;
 import belt.core.ClaimLabel;
 import belt.model.ServiceSpec;
-import belt.operations.applications.stack.ClaimPlan;
-import belt.operations.applications.stack.ClaimStep;
-import belt.operations.applications.stack.StackStep;
+import belt.operations.applications.stack.claim.ClaimPlan;
+import belt.operations.applications.stack.plan.ClaimStep;
+import belt.operations.applications.stack.plan.StackStep;
 
 /// Tells the operator what claims mean for a service that is created or updated.
 final class ClaimNotes {

@@ -22,7 +22,7 @@ import belt.model.TaskSpec;
 import belt.model.UpdateConfig;
 import belt.model.UpdateOrder;
 import belt.operations.applications.compose.CommandWords;
-import belt.operations.applications.stack.RegistryLogins;
+import belt.operations.applications.stack.image.RegistryLogins;
 import belt.operations.workspace.invocation.RequestProblem;
 import belt.spec.ServiceDefaults;
 import java.time.Duration;

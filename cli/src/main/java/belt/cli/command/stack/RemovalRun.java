@@ -5,7 +5,7 @@ import belt.operations.applications.ApplicationsWiring;
 import belt.operations.applications.deploy.Deployment;
 import belt.operations.applications.deploy.DeploymentPorts;
 import belt.operations.applications.relocation.Forecast;
-import belt.operations.applications.stack.StackPlan;
+import belt.operations.applications.stack.plan.StackPlan;
 import java.util.List;
 
 /// The removal of stacks or of their services, with the firewall changes that follow it.

@@ -8,10 +8,10 @@ import belt.cli.output.Result;
 import belt.client.ClusterClient;
 import belt.model.deploy.Expectation;
 import belt.operations.applications.deploy.DeploymentWait;
-import belt.operations.applications.stack.ImageLogins;
-import belt.operations.applications.stack.RollbackChecks;
-import belt.operations.applications.stack.RollbackPlanner;
-import belt.operations.applications.stack.StackPlan;
+import belt.operations.applications.stack.image.ImageLogins;
+import belt.operations.applications.stack.release.RollbackChecks;
+import belt.operations.applications.stack.release.RollbackPlanner;
+import belt.operations.applications.stack.plan.StackPlan;
 import java.util.List;
 import java.util.stream.Stream;
 

@@ -10,7 +10,7 @@ import belt.model.state.StackReleases;
 import belt.operations.access.api.Apis;
 import belt.operations.applications.stack.LiveStack;
 import belt.operations.applications.stack.StackNames;
-import belt.operations.applications.stack.StackPlan;
+import belt.operations.applications.stack.plan.StackPlan;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -16,7 +16,7 @@ import belt.operations.access.AccessWiring;
 import belt.operations.access.api.Apis;
 import belt.operations.applications.ApplicationsWiring;
 import belt.operations.applications.deploy.DeploymentWait;
-import belt.operations.applications.stack.StackPlan;
+import belt.operations.applications.stack.plan.StackPlan;
 import belt.operations.diagnosis.DiagnosisWiring;
 import belt.operations.diagnosis.doctor.JoinCheck;
 import belt.operations.machines.MachinesWiring;

@@ -9,7 +9,7 @@ import belt.core.BeltException;
 import belt.core.NameRanges;
 import belt.operations.Progress;
 import belt.operations.applications.deploy.Deployment;
-import belt.operations.applications.stack.StackPlan;
+import belt.operations.applications.stack.plan.StackPlan;
 import belt.operations.machines.MachinesWiring;
 import belt.operations.machines.machine.Cost;
 import belt.operations.machines.machine.HostRequirements;

@@ -2,7 +2,7 @@ package belt.operations.up;
 
 import belt.model.state.ProxySettings;
 import belt.operations.access.api.Apis;
-import belt.operations.applications.stack.StackPlan;
+import belt.operations.applications.stack.plan.StackPlan;
 import belt.operations.up.clusterfile.ClusterFile;
 import belt.operations.workspace.plan.Phrase;
 import belt.operations.workspace.plan.PlannedChange;

@@ -3,7 +3,7 @@ package belt.operations.up;
 import belt.model.Dialect;
 import belt.operations.applications.deploy.Deployer;
 import belt.operations.applications.relocation.Forecast;
-import belt.operations.applications.stack.StackPlan;
+import belt.operations.applications.stack.plan.StackPlan;
 import belt.operations.workspace.cluster.Nodes;
 import belt.operations.workspace.plan.PlannedChange;
 import java.util.ArrayList;

@@ -1,5 +1,6 @@
 package belt.operations.up;
 
+import belt.operations.applications.stack.Leftovers;
 import belt.client.ClusterClient;
 import belt.client.PublishedPort;
 import belt.core.BeltException;
@@ -15,15 +16,15 @@ import belt.operations.applications.deploy.Application;
 import belt.operations.applications.image.ImageProblem;
 import belt.operations.applications.image.ServiceBuild;
 import belt.operations.applications.project.FormerStack;
-import belt.operations.applications.stack.BackupSpecs;
-import belt.operations.applications.stack.ImageLogins;
-import belt.operations.applications.stack.Images;
+import belt.operations.applications.service.BackupSpecs;
+import belt.operations.applications.stack.image.ImageLogins;
+import belt.operations.applications.stack.image.Images;
 import belt.operations.applications.stack.LiveStack;
 import belt.operations.applications.stack.PortExposure;
-import belt.operations.applications.stack.SpecHash;
+import belt.operations.applications.stack.merge.SpecHash;
 import belt.operations.applications.stack.StackChecks;
-import belt.operations.applications.stack.StackPlan;
-import belt.operations.applications.stack.StackPlanner;
+import belt.operations.applications.stack.plan.StackPlan;
+import belt.operations.applications.stack.planner.StackPlanner;
 import belt.operations.applications.stack.StackSpec;
 import belt.operations.up.clusterfile.ClusterFile;
 import belt.operations.up.clusterfile.DnsEntry;
@@ -250,7 +251,7 @@ public final class ComposePart {
     }
 
     private boolean isOurs(String service, Map<String, String> labels) {
-        return labels.containsKey(StackPlan.MARK)
+        return labels.containsKey(StackSpec.UP_MARK)
                 || services().contains(service)
                 || spec.filter(stack -> stack.has(labels)).isPresent();
     }
@@ -275,7 +276,7 @@ public final class ComposePart {
         }
         boolean former =
                 currentState.services().values().stream()
-                        .anyMatch(each -> each.live().labels().containsKey(StackPlan.MARK));
+                        .anyMatch(each -> each.live().labels().containsKey(StackSpec.UP_MARK));
         return spec.isPresent() || former ? compared(apis) : List.of();
     }
 
@@ -296,7 +297,7 @@ public final class ComposePart {
             // the ports of the cluster file's own services were compared when it was read
             var options =
                     new StackPlanner.Options(
-                            StackPlan.Leftovers.REMOVE_OWN,
+                            Leftovers.REMOVE_OWN,
                             Images.Resolve.CHANGED,
                             FileServices.nodes(file),
                             service ->

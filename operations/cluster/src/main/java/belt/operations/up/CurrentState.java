@@ -3,7 +3,7 @@ package belt.operations.up;
 import belt.model.Availability;
 import belt.model.NodeSettings;
 import belt.model.ServiceSpec;
-import belt.operations.applications.stack.SpecHash;
+import belt.operations.applications.stack.merge.SpecHash;
 import belt.provider.Machine;
 import java.util.List;
 import java.util.Map;

@@ -3,7 +3,7 @@ package belt.operations.up;
 import belt.client.PublishedPort;
 import belt.operations.access.api.Apis;
 import belt.operations.applications.deploy.PortRules;
-import belt.operations.applications.stack.StackPlan;
+import belt.operations.applications.stack.plan.StackPlan;
 import belt.operations.applications.stack.StackSpec;
 import belt.operations.machines.firewall.KeptRules;
 import belt.operations.machines.firewall.Purpose;
@@ -82,7 +82,7 @@ public record FileRules(
                                         .filter(spec ->
                                                 wanted.containsKey(spec.name())
                                                         || spec.labels()
-                                                                .containsKey(StackPlan.MARK))
+                                                                .containsKey(StackSpec.UP_MARK))
                                         .map(StackSpec::publicPorts)));
     }
 

@@ -6,7 +6,7 @@ import belt.model.ServiceVolumes;
 import belt.model.placement.HostFacts;
 import belt.operations.applications.relocation.PlannedNode;
 import belt.operations.applications.stack.ObjectName;
-import belt.operations.applications.stack.PartialOwnership;
+import belt.operations.applications.stack.merge.PartialOwnership;
 import belt.operations.applications.stack.StackSource;
 import belt.operations.applications.stack.StackSpec;
 import belt.operations.up.clusterfile.ClusterFile;

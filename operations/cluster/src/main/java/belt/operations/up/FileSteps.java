@@ -1,12 +1,13 @@
 package belt.operations.up;
 
+import belt.operations.applications.stack.Leftovers;
 import belt.client.ClusterClient;
 import belt.operations.access.api.Apis;
-import belt.operations.applications.stack.Images;
+import belt.operations.applications.stack.image.Images;
 import belt.operations.applications.stack.LiveStack;
 import belt.operations.applications.stack.StackChecks;
-import belt.operations.applications.stack.StackPlan;
-import belt.operations.applications.stack.StackPlanner;
+import belt.operations.applications.stack.plan.StackPlan;
+import belt.operations.applications.stack.planner.StackPlanner;
 import belt.operations.applications.stack.StackSpec;
 import belt.operations.up.clusterfile.ClusterFile;
 import java.util.List;
@@ -55,7 +56,7 @@ record FileSteps(
                 wanted,
                 LiveStack.of(manager),
                 new StackPlanner.Options(
-                        StackPlan.Leftovers.PRUNE,
+                        Leftovers.PRUNE,
                         Images.Resolve.CHANGED,
                         FileServices.nodes(file),
                         service -> !current.services().containsKey(service.name())));

@@ -13,7 +13,7 @@ import belt.operations.access.api.Managers;
 import belt.operations.applications.relocation.Forecast;
 import belt.operations.applications.relocation.JoiningHosts;
 import belt.operations.applications.relocation.Relocation;
-import belt.operations.applications.stack.StackPlan;
+import belt.operations.applications.stack.plan.StackPlan;
 import belt.operations.machines.machine.MachineCreator;
 import belt.operations.machines.node.ManagerSearch;
 import belt.operations.membership.member.Outage;

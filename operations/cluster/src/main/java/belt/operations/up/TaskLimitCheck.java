@@ -3,7 +3,7 @@ package belt.operations.up;
 import belt.client.ClientProblem;
 import belt.core.BeltException;
 import belt.model.TaskBudget;
-import belt.operations.applications.stack.StackPlan;
+import belt.operations.applications.stack.plan.StackPlan;
 import belt.operations.up.clusterfile.ClusterFile;
 import belt.operations.workspace.cluster.ClusterProviders;
 import belt.operations.workspace.invocation.Reporter;

@@ -7,7 +7,7 @@ import belt.model.NodeOperations;
 import belt.model.NodeSettings;
 import belt.model.group.GroupLabels;
 import belt.model.route.ProxyLabels;
-import belt.operations.applications.stack.Reconciler;
+import belt.operations.applications.stack.merge.Reconciler;
 import belt.operations.up.clusterfile.AppliedNode;
 import belt.operations.up.clusterfile.ClusterFile;
 import belt.operations.workspace.plan.PlannedChange;

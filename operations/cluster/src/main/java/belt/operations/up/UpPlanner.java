@@ -2,7 +2,7 @@ package belt.operations.up;
 
 import belt.core.BeltException;
 import belt.core.yaml.YamlProblem;
-import belt.operations.applications.stack.StackPlan;
+import belt.operations.applications.stack.plan.StackPlan;
 import belt.operations.up.clusterfile.AppliedNode;
 import belt.operations.up.clusterfile.ClusterFile;
 import belt.operations.workspace.cluster.MachineLabels;

@@ -7,7 +7,7 @@ import belt.model.preview.Preview;
 import belt.operations.Progress;
 import belt.operations.applications.deploy.Deployment;
 import belt.operations.applications.relocation.ClaimReassigner;
-import belt.operations.applications.stack.StackPlan;
+import belt.operations.applications.stack.plan.StackPlan;
 import belt.operations.membership.tracking.OperationRecorder;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -10,7 +10,7 @@ import belt.model.dns.DnsSettings;
 import belt.model.group.GroupLabels;
 import belt.model.health.AlertReceiver;
 import belt.model.state.ProxySettings;
-import belt.operations.applications.stack.StackPlan;
+import belt.operations.applications.stack.plan.StackPlan;
 import belt.operations.machines.firewall.RuleChange;
 import belt.operations.up.clusterfile.ClusterFile;
 import belt.operations.up.clusterfile.GroupRules;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import belt.model.ServiceSpec;
-import belt.operations.applications.stack.AppliedService;
-import belt.operations.applications.stack.Reconciler;
+import belt.operations.applications.stack.merge.AppliedService;
+import belt.operations.applications.stack.merge.Reconciler;
 import belt.operations.up.clusterfile.ClusterFile;
 import belt.operations.up.clusterfile.ClusterFileReader;
 import belt.operations.workspace.plan.Phrase;

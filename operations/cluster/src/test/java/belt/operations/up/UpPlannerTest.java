@@ -1,5 +1,6 @@
 package belt.operations.up;
 
+import belt.operations.applications.stack.Leftovers;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -10,8 +11,8 @@ import belt.model.Availability;
 import belt.model.NodeSettings;
 import belt.model.ServiceSpec;
 import belt.operations.applications.stack.LiveStack;
-import belt.operations.applications.stack.SpecHash;
-import belt.operations.applications.stack.StackPlan;
+import belt.operations.applications.stack.merge.SpecHash;
+import belt.operations.applications.stack.plan.StackPlan;
 import belt.operations.up.clusterfile.AppliedNode;
 import belt.operations.up.clusterfile.ClusterFile;
 import belt.operations.up.clusterfile.ClusterFileReader;
@@ -415,7 +416,7 @@ class UpPlannerTest {
                 StackPlan.of(
                         FileServices.convert(file),
                         new LiveStack(List.of(), List.of(), services),
-                        StackPlan.Leftovers.PRUNE));
+                        Leftovers.PRUNE));
     }
 
     @Test

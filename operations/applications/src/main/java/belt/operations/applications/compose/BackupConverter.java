@@ -11,7 +11,7 @@ import belt.model.setting.BackupSettings;
 import belt.model.setting.DrillSettings;
 import belt.model.setting.KeepPolicy;
 import belt.model.setting.RecoveryPolicy;
-import belt.operations.applications.stack.BackupSpecs;
+import belt.operations.applications.service.BackupSpecs;
 import belt.operations.applications.stack.StackSpec;
 import java.nio.file.Path;
 import java.time.Duration;

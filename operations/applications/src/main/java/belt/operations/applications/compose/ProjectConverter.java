@@ -19,7 +19,7 @@ import belt.operations.applications.image.ServiceBuild;
 import belt.operations.applications.image.VariableFiles;
 import belt.operations.applications.service.Dependency;
 import belt.operations.applications.stack.ObjectName;
-import belt.operations.applications.stack.Ownership;
+import belt.operations.applications.stack.merge.Ownership;
 import belt.operations.applications.stack.ProjectPorts;
 import belt.operations.applications.stack.PullPolicy;
 import belt.operations.applications.stack.StackSource;

@@ -1,5 +1,8 @@
 package belt.operations.applications.deploy;
 
+import belt.core.BeltException;
+
+import belt.operations.applications.stack.Leftovers;
 import belt.client.ClusterClient;
 import belt.client.ServiceSummary;
 import belt.model.Dialect;
@@ -13,15 +16,15 @@ import belt.operations.applications.compose.ProjectReader;
 import belt.operations.applications.compose.ServiceGraph;
 import belt.operations.applications.project.ProjectPlan;
 import belt.operations.applications.relocation.PlannedNode;
-import belt.operations.applications.stack.ImageLogins;
-import belt.operations.applications.stack.Images;
+import belt.operations.applications.stack.image.ImageLogins;
+import belt.operations.applications.stack.image.Images;
 import belt.operations.applications.stack.LiveStack;
 import belt.operations.applications.stack.ProjectContext;
 import belt.operations.applications.stack.PullPolicy;
-import belt.operations.applications.stack.RegistryLogins;
+import belt.operations.applications.stack.image.RegistryLogins;
 import belt.operations.applications.stack.StackChecks;
-import belt.operations.applications.stack.StackPlan;
-import belt.operations.applications.stack.StackPlanner;
+import belt.operations.applications.stack.plan.StackPlan;
+import belt.operations.applications.stack.planner.StackPlanner;
 import belt.operations.applications.stack.StackSpec;
 import belt.operations.workspace.invocation.Environment;
 import belt.operations.workspace.invocation.Reporter;
@@ -160,7 +163,7 @@ public final class Application {
         Optional<ExistingProject> existing =
                 ExistingProject.find(manager, spec, live, inactive, out);
 
-        boolean keepsInactive = options.leftovers() != StackPlan.Leftovers.REMOVE_OWN;
+        boolean keepsInactive = options.leftovers() != Leftovers.REMOVE_OWN;
         ProjectPlan plan =
                 ProjectPlan.of(
                                 manager,

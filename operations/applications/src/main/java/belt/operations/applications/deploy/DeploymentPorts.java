@@ -4,7 +4,7 @@ import belt.client.PublishedPort;
 import belt.core.BeltException;
 import belt.model.ServiceSpec;
 import belt.operations.applications.service.ServiceProblem;
-import belt.operations.applications.stack.StackPlan;
+import belt.operations.applications.stack.plan.StackPlan;
 import belt.operations.applications.stack.StackSpec;
 import belt.operations.machines.firewall.Purpose;
 import belt.operations.machines.firewall.RuleChange;

@@ -14,7 +14,7 @@ import belt.operations.applications.project.DeployedProject;
 import belt.operations.applications.service.Convergence;
 import belt.operations.applications.service.RouteState;
 import belt.operations.applications.service.ServedPorts;
-import belt.operations.applications.stack.StackPlan;
+import belt.operations.applications.stack.plan.StackPlan;
 import belt.operations.workspace.invocation.Reporter;
 import java.util.Collection;
 import java.util.List;

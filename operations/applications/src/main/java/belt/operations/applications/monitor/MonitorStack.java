@@ -1,5 +1,6 @@
 package belt.operations.applications.monitor;
 
+import belt.operations.applications.stack.Leftovers;
 import belt.client.ClusterClient;
 import belt.client.NodeSummary;
 import belt.client.ServiceSummary;
@@ -10,9 +11,9 @@ import belt.operations.access.operator.MonitorCertificate;
 import belt.operations.access.operator.OperatorRegistry;
 import belt.operations.applications.compose.ComposeReader;
 import belt.operations.applications.compose.ProjectConverter;
-import belt.operations.applications.stack.FileStep;
+import belt.operations.applications.stack.plan.FileStep;
 import belt.operations.applications.stack.LiveStack;
-import belt.operations.applications.stack.StackPlan;
+import belt.operations.applications.stack.plan.StackPlan;
 import belt.operations.applications.stack.StackProblem;
 import belt.operations.applications.stack.StackSpec;
 import belt.operations.workspace.cluster.ClusterKeys;
@@ -123,7 +124,7 @@ public final class MonitorStack {
     /// The steps to that spec. What an earlier one had is removed at the end.
     public StackPlan plan(StackSpec wanted) {
         LiveStack live = LiveStack.of(manager);
-        StackPlan plan = StackPlan.of(wanted, live, StackPlan.Leftovers.PRUNE);
+        StackPlan plan = StackPlan.of(wanted, live, Leftovers.PRUNE);
         var steps = new ArrayList<>(plan.steps());
         live.of(NAME).files().stream()
                 .filter(file -> wanted.findFile(file.spec().kind(), file.name()).isEmpty())

@@ -9,7 +9,7 @@ import belt.model.FileReference;
 import belt.model.NetworkSpec;
 import belt.model.ServiceSpec;
 import belt.operations.applications.object.ClusterObjects.NodeSettings;
-import belt.operations.applications.stack.Reconciler;
+import belt.operations.applications.stack.merge.Reconciler;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,5 +1,6 @@
 package belt.operations.applications.object;
 
+import belt.operations.applications.stack.Leftovers;
 import belt.client.ClusterClient;
 import belt.client.NodeSummary;
 import belt.core.BeltException;
@@ -10,7 +11,7 @@ import belt.operations.applications.object.ClusterObjects.NodeSettings;
 import belt.operations.applications.relocation.Forecast;
 import belt.operations.applications.stack.LiveStack;
 import belt.operations.applications.stack.StackChecks;
-import belt.operations.applications.stack.StackPlan;
+import belt.operations.applications.stack.plan.StackPlan;
 import belt.operations.applications.stack.StackSpec;
 import belt.operations.workspace.plan.Phrase;
 import belt.operations.workspace.plan.PlannedChange;
@@ -37,7 +38,7 @@ public record ObjectPlan(
         LiveStack live = LiveStack.of(client);
         StackChecks.checkContainers(spec, live);
         StackChecks.checkNodePorts(spec, live, client.services()::reservedPorts);
-        StackPlan stack = StackPlan.of(spec, live, StackPlan.Leftovers.KEEP);
+        StackPlan stack = StackPlan.of(spec, live, Leftovers.KEEP);
         var nodes = new LinkedHashMap<String, NodeSettings>();
         var changes = new ArrayList<PlannedChange>();
         objects.nodes()

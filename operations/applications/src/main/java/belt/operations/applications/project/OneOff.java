@@ -17,7 +17,7 @@ import belt.model.TaskSpec;
 import belt.model.setting.Claims;
 import belt.operations.applications.stack.AnonymousVolumes;
 import belt.operations.applications.stack.LiveStack;
-import belt.operations.applications.stack.StackPlan;
+import belt.operations.applications.stack.plan.StackPlan;
 import belt.operations.applications.stack.StackSpec;
 import java.util.HashMap;
 import java.util.List;

@@ -1,5 +1,7 @@
 package belt.operations.applications.project;
 
+import belt.operations.applications.stack.merge.Reconciler;
+import belt.operations.applications.stack.Leftovers;
 import belt.client.ClusterClient;
 import belt.client.ServiceSummary;
 import belt.model.ServiceSpec;
@@ -9,19 +11,19 @@ import belt.model.setting.BackupSettings;
 import belt.model.setting.RunState;
 import belt.operations.applications.compose.ServiceGraph;
 import belt.operations.applications.service.Dependency;
-import belt.operations.applications.stack.BackupSpecs;
-import belt.operations.applications.stack.ClaimStep;
-import belt.operations.applications.stack.FileStep;
-import belt.operations.applications.stack.ImageStep;
+import belt.operations.applications.service.BackupSpecs;
+import belt.operations.applications.stack.plan.ClaimStep;
+import belt.operations.applications.stack.plan.FileStep;
+import belt.operations.applications.stack.plan.ImageStep;
 import belt.operations.applications.stack.LiveStack;
-import belt.operations.applications.stack.NetworkStep;
-import belt.operations.applications.stack.Ownership;
-import belt.operations.applications.stack.ReleaseStep;
-import belt.operations.applications.stack.ServiceStep;
-import belt.operations.applications.stack.StackPlan;
-import belt.operations.applications.stack.StackPlanner;
+import belt.operations.applications.stack.plan.NetworkStep;
+import belt.operations.applications.stack.merge.Ownership;
+import belt.operations.applications.stack.plan.ReleaseStep;
+import belt.operations.applications.stack.plan.ServiceStep;
+import belt.operations.applications.stack.plan.StackPlan;
+import belt.operations.applications.stack.planner.StackPlanner;
 import belt.operations.applications.stack.StackSpec;
-import belt.operations.applications.stack.StackStep;
+import belt.operations.applications.stack.plan.StackStep;
 import belt.operations.workspace.plan.Phrase;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -72,7 +74,7 @@ public record ProjectPlan(
             }
         }
         StackPlanner.Options planning = options.planning();
-        boolean prune = planning.leftovers() == StackPlan.Leftovers.PRUNE;
+        boolean prune = planning.leftovers() == Leftovers.PRUNE;
         List<ServiceSummary> removed = prune ? orphans : List.of();
         StackPlan planned =
                 planner.plan(
@@ -87,14 +89,14 @@ public record ProjectPlan(
                                                                 service.name(), 0L)))),
                         live,
                         new StackPlanner.Options(
-                                prune ? StackPlan.Leftovers.KEEP : planning.leftovers(),
+                                prune ? Leftovers.KEEP : planning.leftovers(),
                                 planning.resolve(),
                                 planning.joining(),
                                 planning.ignored().or(removed::contains)));
         var steps = new ArrayList<>(planned.steps());
         // The plan of belt up lists the services that stay; the other commands warn about orphans.
         steps.removeIf(step ->
-                planning.leftovers() != StackPlan.Leftovers.REMOVE_OWN
+                planning.leftovers() != Leftovers.REMOVE_OWN
                         && step instanceof StackStep.Keep keep
                         && keep.kind().equals("service")
                         && !spec.services().containsKey(keep.name()));
@@ -121,7 +123,7 @@ public record ProjectPlan(
         var updated = new HashMap<String, ServiceSpec>();
         for (StackStep step : whole.steps()) {
             if (step instanceof ServiceStep.UpdateService update
-                    && !update.differences().equals(List.of(ServiceStep.UpdateService.START))) {
+                    && !update.differences().equals(List.of(Reconciler.START))) {
                 live.services().stream()
                         .filter(each -> each.id().equals(update.id()))
                         .forEach(each -> updated.put(each.name(), each.spec()));

@@ -13,7 +13,7 @@ import belt.operations.applications.compose.ProjectVolumes;
 import belt.operations.applications.compose.ServiceGraph;
 import belt.operations.applications.service.Dependency;
 import belt.operations.applications.stack.AnonymousVolumes;
-import belt.operations.applications.stack.BackupSpecs;
+import belt.operations.applications.service.BackupSpecs;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;

@@ -45,7 +45,7 @@ public final class AnonymousVolumes {
     }
 
     /// A plan assumes that each image has the volumes of the deployed one. {@link ImageStep.InspectImages} corrects that.
-    static StackSpec assumeDeployed(StackSpec stack, LiveStack live) {
+    public static StackSpec assumeDeployed(StackSpec stack, LiveStack live) {
         return stack.mapServices(spec ->
                 live.service(spec.name())
                         .filter(_ -> spec.dialect().has(Rule.PERSISTENT_ANONYMOUS_VOLUMES))
@@ -55,7 +55,7 @@ public final class AnonymousVolumes {
     }
 
     /// Whether that assumption is certain to hold for an update.
-    static boolean areKnown(ServiceSpec live, ServiceSpec wanted) {
+    public static boolean areKnown(ServiceSpec live, ServiceSpec wanted) {
         return live.dialect().has(Rule.PERSISTENT_ANONYMOUS_VOLUMES)
                 && ImageName.pinned(wanted.image())
                 && live.image().equals(wanted.image())

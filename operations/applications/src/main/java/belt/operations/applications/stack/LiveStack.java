@@ -43,7 +43,7 @@ public record LiveStack(
         return labelled(labels -> belongs(labels, stack));
     }
 
-    LiveStack labelled(Predicate<Map<String, String>> test) {
+    public LiveStack labelled(Predicate<Map<String, String>> test) {
         return new LiveStack(
                 networks.stream().filter(each -> test.test(each.labels())).toList(),
                 files.stream().filter(each -> test.test(each.labels())).toList(),
@@ -51,38 +51,38 @@ public record LiveStack(
     }
 
     /// Without the networks, secrets and configs that have these ids.
-    LiveStack without(Set<String> ids) {
+    public LiveStack without(Set<String> ids) {
         return new LiveStack(
                 networks.stream().filter(each -> !ids.contains(each.id())).toList(),
                 files.stream().filter(each -> !ids.contains(each.id())).toList(),
                 services);
     }
 
-    LiveStack withoutServices(Predicate<ServiceSummary> ignored) {
+    public LiveStack withoutServices(Predicate<ServiceSummary> ignored) {
         return new LiveStack(networks, files, services.stream().filter(ignored.negate()).toList());
     }
 
-    Optional<NetworkSummary> network(String name) {
+    public Optional<NetworkSummary> network(String name) {
         return networks.stream().filter(each -> each.name().equals(name)).findFirst();
     }
 
     /// Network names by id.
-    Map<String, String> networkNames() {
+    public Map<String, String> networkNames() {
         return networks.stream()
                 .collect(
                         Collectors.toMap(
                                 NetworkSummary::id, NetworkSummary::name, (first, _) -> first));
     }
 
-    Stream<SharedFile> files(FileKind kind) {
+    public Stream<SharedFile> files(FileKind kind) {
         return files.stream().filter(each -> each.spec().kind() == kind);
     }
 
-    Optional<SharedFile> file(FileKind kind, String name) {
+    public Optional<SharedFile> file(FileKind kind, String name) {
         return files(kind).filter(each -> each.name().equals(name)).findFirst();
     }
 
-    Optional<ServiceSummary> service(String name) {
+    public Optional<ServiceSummary> service(String name) {
         return services.stream().filter(each -> each.name().equals(name)).findFirst();
     }
 
@@ -90,7 +90,7 @@ public record LiveStack(
         return networks.isEmpty() && services.isEmpty() && files.isEmpty();
     }
 
-    static boolean belongs(Map<String, String> labels, String stack) {
+    public static boolean belongs(Map<String, String> labels, String stack) {
         return stack.equals(labels.get(StackLabel.NAME));
     }
 }

@@ -13,7 +13,7 @@ public final class PortExposure {
     private PortExposure() {}
 
     /// Applies {@link ProjectPorts}, and reports the {@link #warnings} of each service.
-    static StackSpec resolve(StackSpec stack, LiveStack live, Reporter out) {
+    public static StackSpec resolve(StackSpec stack, LiveStack live, Reporter out) {
         StackSpec resolved = new ProjectPorts(stack, live, out).resolve();
         resolved.services().values().forEach(spec -> warnings(spec).forEach(out::warnOnce));
         return resolved;

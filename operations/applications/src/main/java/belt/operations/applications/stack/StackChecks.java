@@ -58,7 +58,7 @@ public final class StackChecks {
     /// Rejects a name that another project uses, and a change to the name of a deployed service, whose anonymous volumes depend on it.
     ///
     /// @param inactive the names of the services whose profiles are not enabled
-    static void checkNames(StackSpec stack, LiveStack live, Set<String> inactive) {
+    public static void checkNames(StackSpec stack, LiveStack live, Set<String> inactive) {
         if (stack.isPartial()) {
             return;
         }
@@ -120,13 +120,13 @@ public final class StackChecks {
 
     /// @throws BeltException.NotFound if something external does not exist
     /// @throws BeltException.InvalidInput if an object is invalid, or conflicts with another one
-    static void check(StackSpec wanted, LiveStack live, StackPlan.Leftovers leftovers) {
+    public static void check(StackSpec wanted, LiveStack live, Leftovers leftovers) {
         checkOwn(wanted, live, leftovers);
         requireExternal(wanted, live);
     }
 
     /// Like {@link #check}, but without external objects.
-    static void checkOwn(StackSpec wanted, LiveStack live, StackPlan.Leftovers leftovers) {
+    public static void checkOwn(StackSpec wanted, LiveStack live, Leftovers leftovers) {
         validate(wanted.mergedWith(live));
         wanted.networks()
                 .forEach((name, spec) -> {
@@ -142,7 +142,7 @@ public final class StackChecks {
         checkPublished(wanted, live, leftovers);
     }
 
-    static void requireExternal(StackSpec wanted, LiveStack live) {
+    public static void requireExternal(StackSpec wanted, LiveStack live) {
         for (ObjectName object : wanted.source().external()) {
             switch (object.kind()) {
                 case NETWORK -> requireNetwork(object, live);
@@ -209,7 +209,7 @@ public final class StackChecks {
     }
 
     private static void checkPublished(
-            StackSpec wanted, LiveStack live, StackPlan.Leftovers leftovers) {
+            StackSpec wanted, LiveStack live, Leftovers leftovers) {
         var taken = new HashMap<String, String>();
         var others = new ArrayList<ServiceSummary>();
         for (ServiceSummary service : live.services()) {

@@ -20,7 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /// Checks the routes of a stack's services against each other and the other services, before anything changes.
-final class StackRoutes {
+public final class StackRoutes {
     private StackRoutes() {}
 
     /// @param others the cluster's services that stay and are not in the files
@@ -124,7 +124,7 @@ final class StackRoutes {
     }
 
     /// The host names and paths that a spec takes.
-    static List<String> places(ServiceSpec spec) {
+    public static List<String> places(ServiceSpec spec) {
         return spec.routes().stream().map(Route::place).toList();
     }
 

@@ -1,5 +1,6 @@
 package belt.operations.applications.stack;
 
+import belt.operations.applications.stack.merge.Ownership;
 import belt.model.route.Route;
 import belt.operations.applications.bind.Bind;
 import belt.operations.applications.image.ServiceBuild;
@@ -37,7 +38,7 @@ public record StackSource(
     static final StackSource NONE = ofDependencies(Map.of());
 
     /// For objects that come from no file, but are deployed in an order.
-    static StackSource ofDependencies(Map<String, List<Dependency>> dependencies) {
+    public static StackSource ofDependencies(Map<String, List<Dependency>> dependencies) {
         return new StackSource(
                 Map.of(),
                 dependencies,
@@ -56,7 +57,7 @@ public record StackSource(
         return pulls.getOrDefault(service, PullPolicy.Fixed.MISSING);
     }
 
-    StackSource withBuilds(Map<String, ServiceBuild> other) {
+    public StackSource withBuilds(Map<String, ServiceBuild> other) {
         return new StackSource(
                 places,
                 dependencies,
@@ -86,7 +87,7 @@ public record StackSource(
                 ownership);
     }
 
-    StackSource withBinds(List<Bind> other) {
+    public StackSource withBinds(List<Bind> other) {
         return new StackSource(
                 places,
                 dependencies,
@@ -101,17 +102,17 @@ public record StackSource(
                 ownership);
     }
 
-    String place(ObjectName object) {
+    public String place(ObjectName object) {
         return places.getOrDefault(object, object.toString());
     }
 
     /// The place of one of a service's keys, or else of the service.
-    String place(String service, String key) {
+    public String place(String service, String key) {
         return places.getOrDefault(
                 ObjectName.serviceKey(service, key), place(ObjectName.service(service)));
     }
 
-    Set<String> externalVolumes() {
+    public Set<String> externalVolumes() {
         return external.stream()
                 .filter(each -> each.kind() == ObjectName.Kind.VOLUME)
                 .map(ObjectName::name)

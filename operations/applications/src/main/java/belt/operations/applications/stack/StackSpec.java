@@ -1,5 +1,8 @@
 package belt.operations.applications.stack;
 
+import belt.operations.applications.stack.merge.Reconciler;
+import belt.operations.applications.stack.merge.SpecHash;
+import belt.operations.applications.stack.merge.PartialOwnership;
 import belt.client.PublishedPort;
 import belt.core.BeltException;
 import belt.model.FileKind;
@@ -38,6 +41,9 @@ public record StackSpec(
         List<FileSpec> files,
         Map<String, ServiceSpec> services,
         StackSource source) {
+    /// The label of what `belt up` made for a compose file.
+    public static final String UP_MARK = "belt.yaml.stack";
+
 
     /// The service label with the image as written in the file.
     public static final String IMAGE_LABEL = "com.docker.stack.image";
@@ -57,12 +63,12 @@ public record StackSpec(
         return new StackSpec(name, networks, files, changed, source);
     }
 
-    StackSpec withFiles(List<FileSpec> others) {
+    public StackSpec withFiles(List<FileSpec> others) {
         return new StackSpec(name, networks, others, services, source);
     }
 
     /// This stack with a label on every object.
-    StackSpec withLabel(String label, String value) {
+    public StackSpec withLabel(String label, String value) {
         UnaryOperator<Map<String, String>> add =
                 labels -> {
                     var all = new HashMap<>(labels);
@@ -94,12 +100,12 @@ public record StackSpec(
     }
 
     /// See {@link PartialOwnership}.
-    boolean isPartial() {
+    public boolean isPartial() {
         return source.ownership() instanceof PartialOwnership;
     }
 
     /// This stack with the settings of the live services that its files do not control.
-    StackSpec mergedWith(LiveStack live) {
+    public StackSpec mergedWith(LiveStack live) {
         return !isPartial()
                 ? this
                 : mapServices(spec ->
@@ -108,7 +114,7 @@ public record StackSpec(
                                 .orElse(spec));
     }
 
-    Reconciler.Result reconcile(ServiceSpec before, ServiceSpec spec, LiveStack live) {
+    public Reconciler.Result reconcile(ServiceSpec before, ServiceSpec spec, LiveStack live) {
         Map<String, String> names = live.networkNames();
         return Reconciler.reconcile(
                 before.withNetworkNames(names), spec.withNetworkNames(names), source.ownership());
@@ -119,7 +125,7 @@ public record StackSpec(
     }
 
     /// Whether a service is a job because another one waits for it to complete.
-    boolean isAwaitedJob(String service) {
+    public boolean isAwaitedJob(String service) {
         return source.dependencies().values().stream()
                 .flatMap(List::stream)
                 .anyMatch(each ->
@@ -129,7 +135,7 @@ public record StackSpec(
     }
 
     /// A service's image as written in the file; empty if it has none.
-    static String writtenImage(ServiceSpec spec) {
+    public static String writtenImage(ServiceSpec spec) {
         return spec.labels().getOrDefault(IMAGE_LABEL, "");
     }
 
@@ -174,7 +180,7 @@ public record StackSpec(
                 .toList();
     }
 
-    BeltException cannotRun(ObjectName object, String reason) {
+    public BeltException cannotRun(ObjectName object, String reason) {
         return new BeltException.InvalidInput(
                 FileProblem.CANNOT_RUN, source.place(object) + ": " + reason);
     }
@@ -217,4 +223,9 @@ public record StackSpec(
     public String serviceName(String key) {
         return ServiceName.among(name, key, services.keySet());
     }
+
+    public static Optional<ServiceSpec> find(Stream<ServiceSpec> specs, String name) {
+        return specs.filter(spec -> spec.name().equals(name)).findFirst();
+    }
+
 }

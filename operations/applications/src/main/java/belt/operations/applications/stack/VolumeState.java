@@ -51,7 +51,7 @@ public record VolumeState(
     public static final VolumeState EMPTY =
             new VolumeState(List.of(), List.of(), Map.of(), Map.of(), Map.of(), Set.of());
 
-    VolumeState(
+    public VolumeState(
             List<PlannedNode> nodes,
             List<ServiceVolumes> services,
             Map<String, ServiceSpec> previousSpecs,
@@ -165,7 +165,7 @@ public record VolumeState(
                 released);
     }
 
-    VolumeState withReleases(List<Release> history) {
+    public VolumeState withReleases(List<Release> history) {
         return new VolumeState(
                 nodes,
                 services,
@@ -177,7 +177,7 @@ public record VolumeState(
     }
 
     /// Whether a claimed volume has been written by one replica at a time, as far as the cluster remembers. It may hold a database.
-    boolean hadSingleWriter(String volume) {
+    public boolean hadSingleWriter(String volume) {
         List<ServiceVolumes> writers =
                 Stream.concat(
                                 services.stream(),
@@ -190,33 +190,33 @@ public record VolumeState(
                 && writers.stream().allMatch(each -> each.maxTasks() <= 1);
     }
 
-    Optional<ServiceVolumes> findService(String name) {
+    public Optional<ServiceVolumes> findService(String name) {
         return services.stream().filter(each -> each.service().equals(name)).findFirst();
     }
 
-    Optional<ServiceVolumes> findLastRun(String service) {
+    public Optional<ServiceVolumes> findLastRun(String service) {
         return findService(service)
                 .map(live -> SingleWriterRule.lastRun(live.spec(), previousSpecs.get(service)));
     }
 
-    Optional<PlannedNode> findNode(String id) {
+    public Optional<PlannedNode> findNode(String id) {
         return nodes.stream().filter(node -> node.key().equals(id)).findFirst();
     }
 
     /// @param name may contain the slot template
-    List<ClaimSummary> claimsOf(String name) {
+    public List<ClaimSummary> claimsOf(String name) {
         return claims.values().stream()
                 .filter(claim -> ServiceVolumes.matches(name, claim.volume()))
                 .toList();
     }
 
     /// Whether a volume has a stored claim, or gets one when its first task is placed.
-    boolean isClaimed(String name) {
+    public boolean isClaimed(String name) {
         return !claimsOf(name).isEmpty() || services.stream().anyMatch(each -> each.lists(name));
     }
 
     /// The node of a volume's claim; without a claim, the nodes that have a copy.
-    List<PlannedNode> holders(String volume) {
+    public List<PlannedNode> holders(String volume) {
         ClaimSummary claim = claims.get(volume);
         Set<String> ids =
                 claim == null ? copies.getOrDefault(volume, Set.of()) : Set.of(claim.nodeId());
@@ -226,7 +226,7 @@ public record VolumeState(
                 .toList();
     }
 
-    List<Candidate> candidates() {
+    public List<Candidate> candidates() {
         return nodes.stream().map(PlannedNode::candidate).toList();
     }
 }

@@ -1,4 +1,4 @@
-/// Compares a compose application with a cluster, and makes the difference true.
+/// A stack as its files define it, and as the cluster has it. The packages below this one plan the difference.
 @NullMarked
 package belt.operations.applications.stack;
 

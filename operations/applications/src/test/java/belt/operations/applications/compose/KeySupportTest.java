@@ -8,7 +8,7 @@ import belt.model.Dialect;
 import belt.model.NetworkSpec;
 import belt.model.ServiceSpec;
 import belt.operations.SilentEnvironment;
-import belt.operations.applications.stack.ServiceStep;
+import belt.operations.applications.stack.plan.ServiceStep;
 import belt.operations.applications.stack.StackSpec;
 import belt.operations.workspace.invocation.Environment;
 import java.io.IOException;

@@ -4,7 +4,7 @@ import belt.client.ClusterClient;
 import belt.client.ServiceSummary;
 import belt.model.ServiceVolumes;
 import belt.operations.applications.bind.BindVolume;
-import belt.operations.applications.stack.SharedVolumes;
+import belt.operations.applications.stack.claim.SharedVolumes;
 import belt.operations.data.volume.StoredData;
 import java.util.ArrayList;
 import java.util.List;

@@ -9,7 +9,7 @@ import belt.model.Role;
 import belt.model.ServiceSpec;
 import belt.model.image.ClusterImage;
 import belt.model.state.StackReleases;
-import belt.operations.applications.stack.ImageSecrets;
+import belt.operations.applications.stack.image.ImageSecrets;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;

@@ -9,7 +9,7 @@ import belt.model.Edit;
 import belt.model.ServiceSpec;
 import belt.model.state.Release;
 import belt.operations.applications.stack.LiveStack;
-import belt.operations.applications.stack.RollbackPlanner;
+import belt.operations.applications.stack.release.RollbackPlanner;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -9,7 +9,7 @@ import belt.core.yaml.YamlProblem;
 import belt.model.ServiceMode;
 import belt.model.ServiceSpec;
 import belt.operations.applications.compose.SingleService;
-import belt.operations.applications.stack.PartialMerge;
+import belt.operations.applications.stack.merge.PartialMerge;
 import belt.spec.ServiceField;
 import java.nio.file.Path;
 import java.util.HashSet;
