@@ -10,9 +10,11 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Finds the addresses whose `basic_auth` or `allow` protection a change of routes weakens.
@@ -85,6 +87,16 @@ public final class RouteComparison {
             List<Route> missing) {
         List<Route> intended = withProtected(last, missing);
         return addresses(states.stream().flatMap(state -> openedIn(state, first, intended)));
+    }
+
+    /// The routes that share a host with a different one. No other can lose its requests, or receive another's.
+    public static Set<Route> contested(List<Route> routes) {
+        Set<Route> all = Set.copyOf(routes);
+        return all.stream()
+                .filter(route ->
+                        all.stream()
+                                .anyMatch(other -> shareHost(route, other) && !other.equals(route)))
+                .collect(Collectors.toSet());
     }
 
     /// Adds the protected ones of the other routes, unless their host and path are taken.

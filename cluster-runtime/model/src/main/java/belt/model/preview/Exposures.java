@@ -15,6 +15,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -79,11 +80,25 @@ public final class Exposures {
         }
         var services = new HashMap<String, ServiceSpec>();
         cluster.forEach(spec -> services.put(spec.name(), spec));
-        List<Route> first = RouteComparison.routes(cluster.stream());
+        Set<Route> contested =
+                RouteComparison.contested(
+                        Stream.concat(
+                                        RouteComparison.routes(
+                                                Stream.of(stored, background.unchanged(), cluster)
+                                                        .flatMap(List::stream))
+                                                .stream(),
+                                        background.expected().stream())
+                                .toList());
+        Function<Collection<ServiceSpec>, List<Route>> routes =
+                specs ->
+                        RouteComparison.routes(specs.stream()).stream()
+                                .filter(contested::contains)
+                                .toList();
+        List<Route> first = routes.apply(cluster);
         var states = new LinkedHashSet<List<Route>>();
         for (ServiceChanges.Entry entry : changes.entries()) {
             services.compute(entry.name(), (_, _) -> entry.spec());
-            states.add(RouteComparison.routes(services.values().stream()));
+            states.add(routes.apply(services.values()));
         }
         background.unchanged().forEach(spec -> services.put(spec.name(), spec));
         // The result of a rollback is judged by its entrances.
@@ -94,7 +109,7 @@ public final class Exposures {
                 RouteComparison.openedDuring(
                         states,
                         first,
-                        RouteComparison.routes(services.values().stream()),
+                        routes.apply(services.values()),
                         Stream.concat(former.stream(), background.expected().stream()).toList()),
                 " while no service has the protected route");
     }
