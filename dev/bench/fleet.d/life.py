@@ -145,8 +145,10 @@ class Life:
         self.require(self.results["ssh -p 64 sim* true"].ssh_commands == self.healthy(), "ssh did not reach each healthy worker once")
 
     def tune(self) -> None:
-        self.step("tune -p 64 --nodes 10000", PARTLY_FAILED, name="tune")
+        result = self.step("tune --nodes 10000", PARTLY_FAILED, name="tune")
         self.require_output("tune", f"belt: {len(self.broken)} of ")
+        self.require(bool(re.search(r"sim\S+\s+\S+gc_thresh3\s+\d+\s+2097152\s", log_of("tune").read_text())), "tune did not raise the limits")
+        self.require(result.ssh_commands == 0 and result.machines <= self.managers + 4, f"tune contacted {result.machines} machines")
 
     def rotate_keys(self) -> None:
         ca = pathlib.Path(".belt/site/certs/ca.pem")
@@ -214,6 +216,7 @@ def quick(life: Life) -> None:
     life.break_workers()
     large = life.everyday_commands()  # starts before the managers have noticed the failures
     life.read_logs()
+    life.tune()
     life.upgrade_to_broken_daemon()
     life.halve()
     for name, after in life.everyday_commands().items():

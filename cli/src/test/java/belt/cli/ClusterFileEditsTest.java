@@ -13,6 +13,7 @@ import belt.model.dns.DnsSettings;
 import belt.model.health.AlertReceiver;
 import belt.model.state.GroupPolicy;
 import belt.model.state.ProxySettings;
+import belt.operations.membership.kernel.KernelTuning;
 import belt.operations.up.clusterfile.AppliedNode;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -157,6 +158,7 @@ class ClusterFileEditsTest {
                 cluster.belt("ls -o 'template={{name}} {{size}} {{region}} {{image}}'").out);
         ClusterSummary summary = cluster.api().cluster().inspect();
         NodeContents.add(state, "pool", List.of(summary.addressPool(), summary.subnetSize()));
+        NodeContents.add(state, "kernel", KernelTuning.read(cluster.api()).policy().toString());
         for (ResourceType<?> type : SETTINGS) {
             cluster.api().resources().list(type).stream()
                     .filter(each -> !DEFAULTS.contains(each.value()))

@@ -62,7 +62,7 @@ class PlanTest {
                                     changesNothing(before, exit, row.words("--plan"));
                                     if (row.kind() == Kind.REFUSES) {
                                         assertThat(world.run().err).contains("[cli.no-plan]");
-                                    } else if (row.kind() != Kind.READS) {
+                                    } else if (row.kind() != Kind.READS && exit == 0) {
                                         assertThat(world.run().out).isNotEmpty();
                                     }
                                     String planned = world.run().out;

@@ -48,6 +48,7 @@ final class NodePlanner {
                                     NodePaths.SUPERVISE,
                                     NodePaths.SYSCTL_DIR,
                                     NodePaths.SYSCTL_OFF,
+                                    NodePaths.SYSCTL,
                                     NodePaths.TLS_DIR,
                                     NodePaths.TLS_KEY,
                                     NodePaths.UNIT,
@@ -123,8 +124,6 @@ final class NodePlanner {
                         ProxyVariables.SYSTEM_FILE,
                         NodePaths.TLS_CA,
                         NodePaths.TLS_SERVER,
-                        NodePaths.SYSCTL,
-                        NodePaths.SYSCTL_REFUSED,
                         NodePaths.SYSTEM,
                         OwnHostKey.FILE),
                 SysctlProfile.keys(),
@@ -221,9 +220,21 @@ final class NodePlanner {
             notes.add("kernel tuning is skipped after belt tune --revert");
             return;
         }
-        notes.addAll(spec.kernel().fit(facts).notes());
+        KernelModules.load(facts).ifPresent(steps::add);
+        if (facts.files().containsKey(NodePaths.SYSCTL)) {
+            return; // beltd maintains the file and the values
+        }
+        SysctlProfile.Fit fit = spec.kernel().fit(facts);
+        notes.addAll(fit.notes());
+        if (!fit.toApply().isEmpty()) {
+            steps.add(new Step.Sysctl(fit.toApply()));
+        }
         directory(NodePaths.SYSCTL_DIR, 0755);
-        steps.addAll(KernelTuning.steps(facts, spec.kernel(), renderer));
+        // last, so that an interrupted run is repeated
+        file(
+                NodePaths.SYSCTL,
+                renderer.render(new NodeFile.SysctlDropIn(spec.kernel().describe(), fit.dropIn())),
+                0644);
     }
 
     private Optional<NodeFile.SuperviseScript> supervisor(boolean withBeltd) {

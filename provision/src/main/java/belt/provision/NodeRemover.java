@@ -81,7 +81,13 @@ public final class NodeRemover {
                             Duration.ofSeconds(30)));
         }
         if (facts.files().containsKey(NodePaths.SYSCTL)) {
-            steps.add(KernelTuning.restore());
+            steps.add(
+                    new Step.Exec(
+                            "set the kernel values from before",
+                            ShellScript.load(NodeRemover.class, "restore-sysctl.sh")
+                                    .with("recorded", NodePaths.SYSCTL_BEFORE)
+                                    .text(),
+                            Duration.ofSeconds(30)));
         }
         List<String> dropIns = DROP_INS.stream().filter(facts.files()::containsKey).toList();
         if (!dropIns.isEmpty()) {

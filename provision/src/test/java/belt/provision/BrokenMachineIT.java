@@ -7,7 +7,6 @@ import belt.core.BeltException;
 import belt.core.StopRequest;
 import belt.provider.Machine;
 import belt.provision.facts.FactsReader;
-import belt.provision.facts.HostFacts;
 import belt.provision.problem.ProvisionProblem;
 import belt.provision.ssh.RemoteCommand;
 import belt.provision.ssh.SshSession;
@@ -120,43 +119,6 @@ class BrokenMachineIT {
         } catch (InterruptedException | BeltException e) {
             Thread.currentThread().interrupt(); // as wanted: the next run has to cope
         }
-    }
-
-    @Test
-    void tunesReadsBackAndReverts() throws Exception {
-        try (var hosts = LocalMachines.make(folder.resolve("state"), "tini", "t1")) {
-            Machine machine = hosts.machines().getFirst();
-            var profile = new SysctlProfile(1, 10);
-            try (SshSession session = hosts.client().connect(LocalMachines.target(machine))) {
-                sh(session, "echo 100 >/proc/sys/net/core/somaxconn");
-
-                run(session, tuning(session, profile));
-
-                assertThat(sh(session, "cat /proc/sys/net/core/somaxconn")).isEqualTo("4096\n");
-                assertThat(sh(session, "cat /etc/sysctl.d/90-belt.conf"))
-                        .contains("net.core.somaxconn = 4096\n");
-                assertThat(tuning(session, profile).lines()).containsExactly("t1: nothing to do");
-
-                run(session, KernelTuning.revert("t1", facts(session)));
-
-                assertThat(sh(session, "cat /proc/sys/net/core/somaxconn")).isEqualTo("100\n");
-                assertThat(KernelTuning.revert("t1", facts(session)).isEmpty()).isTrue();
-                assertThat(tuning(session, profile).isEmpty()).isFalse();
-            }
-        }
-    }
-
-    private static Plan tuning(SshSession session, SysctlProfile profile)
-            throws InterruptedException {
-        return KernelTuning.plan("t1", facts(session), profile, new NodeFileRenderer());
-    }
-
-    private static HostFacts facts(SshSession session) throws InterruptedException {
-        return new FactsReader(InstantSource.system()).read(session, KernelTuning.request());
-    }
-
-    private static void run(SshSession session, Plan plan) throws InterruptedException {
-        new StepRunner(BundleCarrier.upload()).run(session, plan, _ -> {}, StopRequest.NEVER);
     }
 
     private Plan plan(SshSession session, NodeSpec spec) throws InterruptedException {

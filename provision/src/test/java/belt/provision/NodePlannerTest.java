@@ -113,28 +113,27 @@ class NodePlannerTest {
     }
 
     @Test
-    void leavesKernelValuesAloneThatTheOperatorSetBack() {
-        TestFacts facts = converged(new TestFacts()).kernel("net.core.somaxconn", "100");
-        assertThat(summaries(plan(facts)))
-                .containsExactly(
+    void tunesTheKernelOnlyUntilBeltdMaintainsIt() {
+        TestFacts fresh = new TestFacts().kernel("net.core.somaxconn", "100");
+        assertThat(summaries(plan(fresh)))
+                .containsSequence(
                         "set net.core.somaxconn=4096", "write /etc/sysctl.d/90-belt.conf (0644)");
 
-        Plan plan = plan(facts.file(NodePaths.SYSCTL_OFF, "", 0644));
+        assertThat(plan(converged(fresh).file(NodePaths.SYSCTL, "# by beltd\n", 0644)).steps())
+                .isEmpty();
+    }
 
-        assertThat(plan.steps()).isEmpty();
-        assertThat(plan.notes())
-                .containsExactly("kernel tuning is skipped after belt tune --revert");
-        assertThat(
-                        summaries(
-                                KernelTuning.plan(
-                                        "node1",
-                                        facts.build(),
-                                        new SysctlProfile(3, 100),
-                                        RENDERER)))
-                .containsExactly(
-                        "remove /etc/belt/sysctl.off",
-                        "set net.core.somaxconn=4096",
-                        "write /etc/sysctl.d/90-belt.conf (0644)");
+    @Test
+    void leavesKernelValuesAloneThatTheOperatorSetBack() {
+        Plan plan =
+                plan(
+                        new TestFacts()
+                                .kernel("net.core.somaxconn", "100")
+                                .file(NodePaths.SYSCTL_OFF, "", 0644));
+
+        assertThat(summaries(plan))
+                .noneMatch(step -> step.contains("somaxconn") || step.contains("sysctl"));
+        assertThat(plan.notes()).contains("kernel tuning is skipped after belt tune --revert");
     }
 
     @Test
@@ -237,22 +236,6 @@ class NodePlannerTest {
         assertThat(summaries(plan(facts)))
                 .contains("restart beltd under belt's supervisor")
                 .noneMatch(step -> step.contains("2.0"));
-    }
-
-    @Test
-    void aProfileForALargerClusterStays() {
-        TestFacts facts = new TestFacts().kernel("net.core.somaxconn", "32768");
-        for (Step step :
-                KernelTuning.steps(facts.build(), SysctlProfile.ofCluster(3000), RENDERER)) {
-            if (step instanceof Step.WriteFile(String path, String content, int mode)) {
-                facts.file(path, content, mode);
-            }
-        }
-        var small = SysctlProfile.ofCluster(3);
-        assertThat(KernelTuning.steps(facts.build(), small, RENDERER)).isEmpty();
-        facts.kernel("net.core.somaxconn", "5000");
-        assertThat(KernelTuning.steps(facts.build(), small, RENDERER))
-                .containsExactly(new Step.Sysctl(Map.of("net.core.somaxconn", "32768")));
     }
 
     @Test

@@ -2,15 +2,14 @@ package belt.provision;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import belt.provision.system.NodePaths;
 import org.junit.jupiter.api.Test;
 
 class SysctlProfileTest {
     @Test
     void holdsTwiceWhatANodeMayTalkTo() {
-        assertThat(new SysctlProfile(3, 100).neighbours()).isEqualTo(8192);
-        assertThat(new SysctlProfile(100, 40).neighbours()).isEqualTo(16_384);
-        assertThat(new SysctlProfile(3000, 10).neighbours()).isEqualTo(131_072);
+        assertThat(new SysctlProfile(3, 100).describe()).isEqualTo("up to 4096 neighbours");
+        assertThat(new SysctlProfile(100, 40).describe()).isEqualTo("up to 8192 neighbours");
+        assertThat(new SysctlProfile(3000, 10).describe()).isEqualTo("up to 65536 neighbours");
     }
 
     @Test
@@ -46,24 +45,11 @@ class SysctlProfileTest {
     }
 
     @Test
-    void reportsWhatTheMachineDoesNotHaveOrHasRefused() {
-        var facts =
-                new TestFacts()
-                        .withoutKernel("net.ipv4.neigh.default.gc_thresh3")
-                        .kernel("fs.inotify.max_user_instances", "128")
-                        .file(
-                                NodePaths.SYSCTL_REFUSED,
-                                "fs.inotify.max_user_instances=8192\n",
-                                0644)
-                        .build();
+    void reportsWhatTheMachineDoesNotHave() {
+        var facts = new TestFacts().withoutKernel("net.ipv4.neigh.default.gc_thresh3").build();
 
-        SysctlProfile.Fit fit = new SysctlProfile(3, 100).fit(facts);
-
-        assertThat(fit.toApply()).isEmpty();
-        assertThat(fit.dropIn()).containsEntry("fs.inotify.max_user_instances", "8192");
-        assertThat(fit.notes())
+        assertThat(new SysctlProfile(3, 100).fit(facts).notes())
                 .containsExactly(
-                        "fs.inotify.max_user_instances cannot be set here, stays 128, wanted 8192",
                         "these settings must be changed on the machine's host: net.ipv4.neigh.default.gc_thresh3");
     }
 }

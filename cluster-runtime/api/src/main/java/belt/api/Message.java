@@ -10,6 +10,7 @@ public sealed interface Message
                 CertificateMessage,
                 RoleMessage,
                 LogMessage,
+                KernelMessage,
                 NetworkMessage,
                 AttachmentMessage,
                 ImageMessage,

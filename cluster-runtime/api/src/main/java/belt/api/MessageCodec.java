@@ -97,6 +97,8 @@ public final class MessageCodec {
                     entry(63, VolumeMessage.BackupCall.class),
                     entry(64, VolumeMessage.BackupReply.class),
                     entry(65, SessionMessage.Warnings.class),
+                    entry(97, KernelMessage.Tune.class),
+                    entry(98, KernelMessage.Troubles.class),
                     entry(90, SessionMessage.Query.class),
                     entry(91, SessionMessage.QueryReply.class),
                     entry(114, SessionMessage.Adopt.class),

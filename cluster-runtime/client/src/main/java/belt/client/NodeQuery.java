@@ -1,8 +1,13 @@
 package belt.client;
 
+import belt.core.codec.MalformedException;
 import belt.core.json.JsonObject;
 import belt.model.InactiveCopy;
+import belt.model.kernel.KernelOrder;
+import belt.model.kernel.KernelPolicy;
+import belt.model.kernel.KernelStatus;
 import belt.model.state.AccessPolicy;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
@@ -88,6 +93,24 @@ public final class NodeQuery<T> {
     /// Only available through the leader.
     public static NodeQuery<AccessStatus> access() {
         return new NodeQuery<>(AccessPolicy.STATUS, AccessStatus::of);
+    }
+
+    /// The result of the latest kernel settings. Only available through the leader.
+    public static NodeQuery<KernelStatus> kernel() {
+        return new NodeQuery<>(KernelOrder.STATUS, NodeQuery::kernelStatus);
+    }
+
+    /// How the node's kernel compares with these settings. Only available through the leader.
+    public static NodeQuery<KernelStatus> kernel(KernelPolicy policy, KernelOrder.Mode mode) {
+        return new NodeQuery<>(KernelOrder.previewTarget(policy, mode), NodeQuery::kernelStatus);
+    }
+
+    private static KernelStatus kernelStatus(ApiRequests api, byte[] body) {
+        try {
+            return KernelStatus.decode(body);
+        } catch (MalformedException e) {
+            throw api.notUnderstood(new IOException(e.getMessage(), e));
+        }
     }
 
     /// The ID of an image; fails with `NotFound` if the node does not have it.

@@ -541,6 +541,11 @@ final class LocalRuntime implements NodeHost {
     }
 
     @Override
+    public Optional<Path> kernelRoot() {
+        return addresses.config().isInstalled() ? Optional.of(Path.of("/")) : Optional.empty();
+    }
+
+    @Override
     public Optional<ResourceProbe> resourceProbe() {
         return Optional.of(new ResourceProbe(Path.of("/"), this::vitalDirectories));
     }

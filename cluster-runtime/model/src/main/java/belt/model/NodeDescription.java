@@ -59,6 +59,9 @@ public record NodeDescription(
     /// The node carries out {@link DiskOrder}s, and runs volume handovers as the leader.
     public static final String HANDOVERS = "handovers";
 
+    /// The node follows the cluster's kernel settings, and distributes them as the leader.
+    public static final String KERNEL_SETTINGS = "kernel-settings";
+
     /// The node has no usable restic, and its package manager cannot supply one.
     public static final String LACKS_RESTIC = "lacks-restic";
 
@@ -379,6 +382,10 @@ public record NodeDescription(
 
     public boolean knowsHandovers() {
         return features.contains(HANDOVERS);
+    }
+
+    public boolean knowsKernelSettings() {
+        return features.contains(KERNEL_SETTINGS);
     }
 
     /// Whether its beltd supports encrypted networks.

@@ -22,6 +22,8 @@ public record RelayedQuery(NodeId node, String target) {
 
     /// Only short requests that leave no change are relayed. Both the leader and the node check this.
     public static boolean isAllowed(String target) {
-        return ALLOWED.matcher(target).matches() || target.equals("/belt/v1/access");
+        return ALLOWED.matcher(target).matches()
+                || target.equals("/belt/v1/access")
+                || target.matches("/belt/v1/kernel(\\?preview=[\\w=-]*)?");
     }
 }

@@ -95,8 +95,7 @@ class FleetGuideIT {
         assertThat(callBenchmark("print(bed.farm()['commands'])"))
                 .as("SSH commands")
                 .isEqualTo("0");
-        // A simulated first boot sets the kernel values, but does not write their file.
-        assertThat(sh.ok("belt tune --plan sim3")).contains("sim3").doesNotContain("net.", "fs.");
+        assertThat(sh.ok("belt tune --plan sim3")).contains("sim3", "is tuned");
     }
 
     private void deploy() throws Exception {

@@ -25,6 +25,9 @@ record FirstBoot(Script userData) {
     void runJoinScript(SimulatedMachine machine) throws Exception {
         MachineDisk disk = machine.disk;
         MachineShell.setKernelValues(machine, userData);
+        disk.write(
+                "/etc/sysctl.d/90-belt.conf",
+                userData.find("echo '(# Written by belt for .*)' >") + "\n");
         machine.installPackages(true);
         machine.engineRunning = true;
         machine.linkedVersion = userData.variable("version");

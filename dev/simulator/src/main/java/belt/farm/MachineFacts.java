@@ -38,7 +38,7 @@ final class MachineFacts {
         facts.addFiles(machine.disk, script.variable("FILES"), false);
         facts.addFiles(machine.disk, script.variable("CONTENTS"), true);
         for (String key : Script.words(script.variable("SYSCTLS"))) {
-            facts.add("sysctl", key + " " + machine.kernel.getOrDefault(key, "1"));
+            facts.add("sysctl", key + " " + machine.kernelValue(key));
         }
         facts.add("time", Long.toString(Instant.now().getEpochSecond()));
         return facts.text.toString();

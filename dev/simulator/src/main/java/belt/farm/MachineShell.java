@@ -93,10 +93,11 @@ record MachineShell(BundleScripts bundles) {
         return true;
     }
 
-    static void setKernelValues(SimulatedMachine machine, Script script) {
-        script.findAll("^one (.*)").stream()
-                .map(Script::words)
-                .forEach(words -> machine.kernel.put(words.get(0), words.get(1)));
+    static void setKernelValues(SimulatedMachine machine, Script script) throws IOException {
+        for (String line : script.findAll("^one (.*)")) {
+            List<String> words = Script.words(line);
+            machine.setKernelValue(words.get(0), words.get(1));
+        }
     }
 
     private static boolean applyToKeys(Execution run) throws Exception {

@@ -34,7 +34,9 @@ final class SimulatedBeltd {
         DaemonConfig config = config(machine.disk);
         var addresses = new OwnAddresses(config, new Interfaces(machine));
         var identity = new CurrentIdentity();
-        var runtime = new SimulatedRuntime(addresses, version, new TlsFacts(identity));
+        var runtime =
+                new SimulatedRuntime(
+                        addresses, version, new TlsFacts(identity), machine.disk.root());
         node =
                 new ClusterNode(
                         addresses,

@@ -1,6 +1,8 @@
 package belt.farm;
 
+import belt.core.kernel.KernelProfile;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyPair;
 import java.util.Map;
@@ -22,7 +24,6 @@ final class SimulatedMachine {
     final MachineDisk disk;
     final String address;
     final String publicAddress;
-    final Map<String, String> kernel = new ConcurrentHashMap<>();
 
     /// The digests of the installed bundles, by version.
     final Map<String, String> bundles = new ConcurrentHashMap<>();
@@ -48,6 +49,25 @@ final class SimulatedMachine {
         this.launcher = launcher;
         disk.write("/bin/tar", "", 0755);
         disk.createDirectory("/etc/sysctl.d", 0755);
+        for (String key : KernelProfile.of(Integer.MAX_VALUE, 0).minimums().keySet()) {
+            setKernelValue(key, "1");
+        }
+        // The first PID namespace tells beltd that the machine has a kernel of its own.
+        disk.createDirectory("/proc/self/ns", 0755);
+        Files.deleteIfExists(disk.resolve("/proc/self/ns/pid"));
+        Files.createSymbolicLink(disk.resolve("/proc/self/ns/pid"), Path.of("pid:[4026531836]"));
+    }
+
+    String kernelValue(String key) {
+        return disk.read(kernelFile(key));
+    }
+
+    void setKernelValue(String key, String value) throws IOException {
+        disk.write(kernelFile(key), value);
+    }
+
+    private static String kernelFile(String key) {
+        return "/proc/sys/" + key.replace('.', '/');
     }
 
     void installPackages(boolean engine) throws IOException {

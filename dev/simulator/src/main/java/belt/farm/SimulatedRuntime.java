@@ -19,6 +19,7 @@ import belt.model.Platform;
 import belt.model.Resources;
 import belt.model.VolumeIdentity;
 import belt.simulator.InstantExecutor;
+import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
@@ -30,13 +31,13 @@ import java.util.stream.Collectors;
 
 /// A host with an empty disk, on which every task starts at once and every network is accepted.
 record SimulatedRuntime(
-        OwnAddresses addresses, String version, TlsFacts tls, NodeConditions conditions)
+        OwnAddresses addresses, String version, TlsFacts tls, Path root, NodeConditions conditions)
         implements NodeRuntime, LocalVolumes {
     static final String ENGINE_VERSION = "20.10.24";
     static final int MTU = 1500;
 
-    SimulatedRuntime(OwnAddresses addresses, String version, TlsFacts tls) {
-        this(addresses, version, tls, new NodeConditions(Clock.systemUTC()));
+    SimulatedRuntime(OwnAddresses addresses, String version, TlsFacts tls, Path root) {
+        this(addresses, version, tls, root, new NodeConditions(Clock.systemUTC()));
     }
 
     @Override
@@ -87,6 +88,11 @@ record SimulatedRuntime(
 
     @Override
     public void leaveNetworks() {}
+
+    @Override
+    public Optional<Path> kernelRoot() {
+        return Optional.of(root);
+    }
 
     @Override
     public Consumer<NetworkMessage.IngressTable> forwarder() {

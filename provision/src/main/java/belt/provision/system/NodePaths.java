@@ -24,9 +24,6 @@ public final class NodePaths {
     /// Checksum of the running daemon's configuration at its start.
     public static final String APPLIED = "/etc/belt/.applied";
 
-    /// Kernel values that the machine rejected, `key=value`.
-    public static final String SYSCTL_REFUSED = "/etc/belt/sysctl.refused";
-
     /// Kernel values from before belt's first change, `key=value`.
     public static final String SYSCTL_BEFORE = "/etc/belt/sysctl.before";
 

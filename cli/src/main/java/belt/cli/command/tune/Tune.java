@@ -4,165 +4,204 @@ import belt.cli.command.Call;
 import belt.cli.command.Command;
 import belt.cli.command.Execution;
 import belt.cli.command.Globals;
-import belt.cli.command.LockedRun;
 import belt.cli.command.Opt;
 import belt.cli.command.Spec;
-import belt.core.BeltException;
+import belt.cli.command.UnusedOptions;
 import belt.core.NameRanges;
 import belt.core.Outcome;
 import belt.core.Words;
-import belt.operations.Progress;
-import belt.operations.machines.MachinesWiring;
-import belt.operations.machines.node.TunedNode;
-import belt.operations.machines.node.Tuning;
-import belt.operations.workspace.cluster.ClusterContext;
+import belt.model.kernel.KernelPolicy;
+import belt.model.kernel.KernelStatus;
+import belt.model.kernel.KernelValue;
+import belt.operations.membership.MembershipWiring;
+import belt.operations.membership.kernel.KernelTuning;
+import belt.operations.membership.kernel.TunePlan;
+import belt.operations.membership.kernel.TuneRequest;
 import belt.operations.workspace.cluster.OutcomeSummary;
-import belt.operations.workspace.invocation.RequestProblem;
+import belt.operations.workspace.file.ValueType;
 import belt.operations.workspace.plan.Phrase;
 import belt.operations.workspace.plan.PlannedChange;
 import belt.provider.Machine;
-import belt.provision.KernelValue;
-import belt.provision.SysctlProfile;
 import belt.provision.system.NodePaths;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /// `belt tune`.
 final class Tune implements Command {
     private final Opt<Integer> nodes =
             Opt.number("--nodes", "N")
-                    .help("tune for this many nodes (default: the current number of machines)");
+                    .help("keep the profile large enough for this many nodes; 0 removes the floor");
+    private final Opt<List<String>> min =
+            Opt.list("--min", "KEY=VALUE", Tune::checkMinimum)
+                    .help("keep a kernel parameter at this value or higher");
+    private final Opt<List<String>> unset =
+            Opt.list("--min-rm", "KEY", KernelPolicy::parseKey)
+                    .help("remove a minimum that was set with --min");
+    private final Opt<Boolean> automatic =
+            Opt.of(
+                            "--automatic",
+                            "on|off",
+                            text -> ValueType.Choice.of("on", "off").parse(text).equals("on"))
+                    .help("whether the profile follows the numbers of nodes and tasks");
     private final Opt<Boolean> revert =
-            Opt.flag("--revert").help("restore the original kernel parameters");
+            Opt.flag("--revert")
+                    .help("restore the original kernel parameters, and stop tuning these nodes");
 
     @Override
     public Spec spec() {
         return Spec.of(Spec.Group.NODES, "tune", "Check and tune kernel parameters on nodes")
                 .target(Spec.Target.MACHINES)
                 .nodeArguments("[SELECTOR…]")
-                .options(nodes, revert)
-                .example("belt tune --plan", "show parameters that differ from the tuning profile")
+                .options(nodes, min, unset, automatic, revert)
+                .example("belt tune --plan", "show drift, and values that a kernel rejects")
                 .example("belt tune --nodes 3000", "prepare for a larger cluster")
+                .example(
+                        "belt tune --min vm.max_map_count=262144",
+                        "raise one parameter on all nodes")
                 .example("belt tune --revert node1", "restore the original parameters")
                 .note(
-                        "Tuning never lowers a value. belt applies the same settings when it provisions a node.");
+                        "The cluster stores these settings for all nodes, and each node applies them, also when it returns later. A higher value that you have set on a server stays.");
+    }
+
+    private static String checkMinimum(String text) {
+        String[] parts = text.split("=", 2);
+        KernelPolicy.parseKey(parts[0]);
+        KernelPolicy.parseMinimum(parts.length == 2 ? parts[1] : "");
+        return text;
     }
 
     @Override
     public int run(Call call) throws InterruptedException {
-        ClusterContext clusterContext = ClusterContext.of(call.invocation(), call.cluster());
-        List<Machine> machines = call.selection().orAllNodes(call.arguments());
-        int size = clusterContext.cluster().inventory().machines().size();
-        int planned = call.find(nodes).orElse(Math.max(1, size));
-        if (planned < 1) {
-            throw new BeltException.InvalidInput(
-                    RequestProblem.BAD_VALUE,
-                    "invalid --nodes " + planned + ": must be at least 1");
+        TuneRequest request = request(call);
+        List<String> selected =
+                call.arguments().isEmpty()
+                        ? List.of()
+                        : call.selection().of(call.arguments()).stream()
+                                .map(Machine::name)
+                                .toList();
+        KernelTuning tuning =
+                new MembershipWiring(call.invocation(), call.cluster()).kernelTuning();
+        TunePlan plan = tuning.plan(request, selected);
+        warn(call, plan);
+        var changes = new ArrayList<PlannedChange>();
+        if (plan.changesPolicy()) {
+            changes.add(TunePlan.planned(plan.policy()));
         }
-        var tuning = new MachinesWiring(clusterContext).tuning(SysctlProfile.ofCluster(planned));
-        List<Outcome<TunedNode>> read = tuning.read(machines);
-        boolean back = call.has(revert);
-        return Execution.of(call, read, outcome -> planned(outcome, back))
-                .noting(() -> OutcomeSummary.require(read, "could not be read"))
+        plan.previews().forEach(each -> changes.add(planned(each, request.revert())));
+        return Execution.of(call, changes)
+                .noting(() -> OutcomeSummary.require(plan.previews(), "could not be read"))
                 .run(() -> {
-                    Map<String, TunedNode> before =
-                            OutcomeSummary.values(read).stream()
-                                    .collect(Collectors.toMap(TunedNode::node, each -> each));
-                    Predicate<TunedNode> due = back ? TunedNode::revertible : TunedNode::pending;
-                    List<Machine> toDo =
-                            machines.stream()
-                                    .filter(each -> before.containsKey(each.name()))
-                                    .filter(each ->
-                                            due.test(
-                                                    Objects.requireNonNull(
-                                                            before.get(each.name()))))
-                                    .toList();
-                    var outcomes = new HashMap<String, Outcome<TunedNode>>();
-                    read.forEach(each -> outcomes.put(each.node(), each));
-                    if (!toDo.isEmpty()) {
-                        change(call, clusterContext, tuning, toDo)
-                                .forEach(each -> outcomes.put(each.node(), each));
-                    }
-                    List<Outcome<TunedNode>> all =
-                            machines.stream()
-                                    .map(each -> Objects.requireNonNull(outcomes.get(each.name())))
-                                    .toList();
-                    var settings = new ArrayList<TunedSetting>();
-                    for (TunedNode now : OutcomeSummary.values(all)) {
-                        TunedNode old = before.getOrDefault(now.node(), now);
-                        settings.addAll(
-                                back
-                                        ? TunedSetting.reverted(old, now)
-                                        : TunedSetting.tuned(old, now));
-                    }
-                    show(call, settings);
-                    if (toDo.isEmpty() && before.size() == machines.size()) {
+                    List<Outcome<KernelStatus>> results = plan.previews();
+                    if (plan.changes()) {
+                        call.prompt().confirm(question(plan));
+                        results = tuning.apply(plan);
+                    } else if (OutcomeSummary.failed(results).isEmpty()) {
                         call.out().say("nothing to do");
                     }
-                    OutcomeSummary.remember(clusterContext.cluster(), all);
-                    OutcomeSummary.require(all, back ? "were not reverted" : "were not tuned");
+                    show(call, TunedSetting.of(plan.previews(), results));
+                    List<Outcome<KernelStatus>> judged =
+                            results.stream().map(KernelTuning::judge).toList();
+                    OutcomeSummary.remember(call.cluster(), judged);
+                    OutcomeSummary.require(
+                            judged, request.revert() ? "were not reverted" : "were not tuned");
                 });
     }
 
-    private List<Outcome<TunedNode>> change(
-            Call call, ClusterContext clusterContext, Tuning tuning, List<Machine> machines)
-            throws InterruptedException {
-        boolean back = call.has(revert);
-        String what =
-                back
-                        ? "Restore the original kernel parameters of "
-                        : "Set the kernel parameters of ";
-        call.prompt().confirm(what + Words.count(machines.size(), "node") + "?");
-        String again =
-                back
-                        ? call.again("--revert")
-                        : call.again(
-                                call.find(nodes).map(n -> "--nodes " + n).stream()
-                                        .toArray(String[]::new));
-        return LockedRun.of(call, clusterContext, "tune")
-                .continuedBy(again)
-                .get(() -> {
-                    try (Progress progress = call.progress("tune")) {
-                        progress.expect(machines.size());
-                        return back
-                                ? tuning.revert(machines, progress)
-                                : tuning.apply(machines, progress);
+    private TuneRequest request(Call call) {
+        for (Opt<?> option : List.<Opt<?>>of(min, unset, automatic)) {
+            if (call.has(revert) || !call.arguments().isEmpty()) {
+                UnusedOptions.reject(
+                        call,
+                        option,
+                        "it applies to all nodes, so it cannot be combined with a selector or --revert");
+            }
+        }
+        var minimums = new HashMap<String, Long>();
+        for (String each : call.get(min)) {
+            String[] parts = each.split("=", 2);
+            minimums.put(parts[0], KernelPolicy.parseMinimum(parts[1]));
+        }
+        return new TuneRequest(
+                call.find(automatic).orElse(null),
+                call.has(revert) ? null : call.find(nodes).orElse(null),
+                minimums,
+                call.get(unset),
+                call.has(revert));
+    }
+
+    private static void warn(Call call, TunePlan plan) {
+        if (plan.changesPolicy() && !call.arguments().isEmpty()) {
+            call.out()
+                    .warn(
+                            "--nodes applies to all nodes; the selector only chooses those to wait for");
+        }
+        if (plan.changesPolicy() && plan.stored().fromFile()) {
+            call.out()
+                    .warn(
+                            "the cluster file has the key kernel, so the next belt up undoes this change");
+        }
+        plan.request()
+                .minimums()
+                .forEach((key, minimum) -> {
+                    var higher = new ArrayList<String>();
+                    for (Outcome<KernelStatus> preview : plan.previews()) {
+                        if (preview instanceof Outcome.Done<KernelStatus>(var node, var status)
+                                && status.values().stream()
+                                        .anyMatch(each ->
+                                                each.key().equals(key)
+                                                        && !each.wanted()
+                                                                .equals(minimum.toString()))) {
+                            higher.add(node);
+                        }
+                    }
+                    if (!higher.isEmpty()) {
+                        call.out()
+                                .warn(
+                                        key
+                                                + " stays above "
+                                                + minimum
+                                                + " on "
+                                                + NameRanges.summarize(higher));
                     }
                 });
     }
 
-    private static PlannedChange planned(Outcome<TunedNode> outcome, boolean back) {
-        return switch (outcome) {
-            case Outcome.Failed<TunedNode>(var node, _) ->
-                    PlannedChange.update(
-                            "node", node, Phrase.of("tune.unknown", "unknown: it cannot be read"));
-            case Outcome.Done<TunedNode>(_, var tuned) -> planned(tuned, back);
-        };
+    private static String question(TunePlan plan) {
+        if (plan.changesPolicy()) {
+            return plan.policy().hasProfile()
+                    ? "Change the kernel settings of all nodes?"
+                    : "Switch the profile off, and restore the original limits of all nodes?";
+        }
+        return (plan.request().revert()
+                        ? "Restore the original kernel parameters of "
+                        : "Set the kernel parameters of ")
+                + Words.count(plan.nodes().size(), "node")
+                + "?";
     }
 
     /// What would be changed on a node.
-    static PlannedChange planned(TunedNode tuned, boolean back) {
-        String node = tuned.node();
-        boolean due = back ? tuned.revertible() : tuned.pending();
-        if (!due) {
+    static PlannedChange planned(Outcome<KernelStatus> preview, boolean back) {
+        String node = preview.node();
+        if (!(preview instanceof Outcome.Done<KernelStatus>(_, var status))) {
+            return PlannedChange.update(
+                    "node", node, Phrase.of("tune.unknown", "unknown: it cannot be read"));
+        }
+        if (!status.isPending()) {
             return PlannedChange.keep("node", node, back ? "was not tuned" : "is tuned");
         }
         var lines = new ArrayList<Phrase>();
-        for (KernelValue value : tuned.values()) {
-            String next =
-                    back ? tuned.original().getOrDefault(value.key(), value.now()) : value.wanted();
-            boolean settable =
-                    value.state() == KernelValue.State.DIFFERS
-                            || (back && value.state() == KernelValue.State.GOOD);
-            if (settable && !next.equals(value.now())) {
+        for (KernelValue value : status.values()) {
+            if (value.state() == KernelValue.State.DIFFERS) {
                 lines.add(Phrase.removed(value.key(), value.now()));
-                lines.add(Phrase.added(value.key(), next));
+                lines.add(Phrase.added(value.key(), value.wanted()));
+            } else if (value.isRejected()) {
+                lines.add(Phrase.note(value.describeRejection()));
+            } else if (value.hasDrifted()) {
+                lines.add(Phrase.note(value.describeDrift() + ", and beltd has restored it"));
             }
         }
         Phrase file =

@@ -3,19 +3,19 @@ package belt.cli.command.tune;
 import belt.cli.output.View;
 import belt.cli.term.Tint;
 import belt.core.NameRanges;
-import belt.operations.machines.node.TunedNode;
-import belt.provision.KernelValue;
+import belt.core.Outcome;
+import belt.model.kernel.KernelStatus;
+import belt.model.kernel.KernelValue;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
 /// One kernel setting of one node, as `belt tune` shows it.
 ///
 /// @param node the node's name
 /// @param key the setting
-/// @param before its value before the command
+/// @param before its value before the command, or before beltd corrected a drift
 /// @param now its value as read back
 /// @param wanted the value that it was to get
 /// @param state how that went
@@ -27,7 +27,8 @@ record TunedSetting(
         SET("set"),
         DIFFERS("differs"),
         REFUSED("refused by the machine"),
-        OF_HOST("set by its host");
+        OF_HOST("set by its host"),
+        MISSING("not in this kernel");
 
         private final String word;
 
@@ -36,41 +37,31 @@ record TunedSetting(
         }
     }
 
-    /// The settings of a node, compared with the profile.
-    static List<TunedSetting> tuned(TunedNode before, TunedNode now) {
-        return now.values().stream()
-                .map(value -> {
-                    String old = old(before, value.key());
-                    State state =
-                            switch (value.state()) {
-                                case GOOD -> old.equals(value.now()) ? State.GOOD : State.SET;
-                                case DIFFERS -> State.DIFFERS;
-                                case REFUSED -> State.REFUSED;
-                                case ABSENT -> State.OF_HOST;
-                            };
-                    return new TunedSetting(
-                            now.node(), value.key(), old, value.now(), value.wanted(), state);
-                })
-                .toList();
+    /// The settings of the nodes that have answered.
+    ///
+    /// @param results in the order of the previews
+    static List<TunedSetting> of(
+            List<Outcome<KernelStatus>> previews, List<Outcome<KernelStatus>> results) {
+        var rows = new ArrayList<TunedSetting>();
+        for (int i = 0; i < previews.size(); i++) {
+            if (previews.get(i) instanceof Outcome.Done<KernelStatus>(var node, var before)
+                    && results.get(i) instanceof Outcome.Done<KernelStatus>(_, var after)) {
+                after.values().forEach(value -> rows.add(of(node, old(before, value), value)));
+            }
+        }
+        return rows;
     }
 
-    /// Those settings of a node that belt had changed, compared with their original values.
-    static List<TunedSetting> reverted(TunedNode before, TunedNode now) {
-        return now.values().stream()
-                .filter(value -> now.original().containsKey(value.key()))
-                .map(value -> {
-                    String wanted = now.original().getOrDefault(value.key(), "");
-                    String old = old(before, value.key());
-                    State changed = old.equals(wanted) ? State.GOOD : State.SET;
-                    return new TunedSetting(
-                            now.node(),
-                            value.key(),
-                            old,
-                            value.now(),
-                            wanted,
-                            value.now().equals(wanted) ? changed : State.DIFFERS);
-                })
-                .toList();
+    private static TunedSetting of(String node, String old, KernelValue value) {
+        State state =
+                switch (value.state()) {
+                    case GOOD -> old.equals(value.now()) ? State.GOOD : State.SET;
+                    case DIFFERS -> State.DIFFERS;
+                    case REFUSED -> State.REFUSED;
+                    case OF_HOST -> State.OF_HOST;
+                    case MISSING -> State.MISSING;
+                };
+        return new TunedSetting(node, value.key(), old, value.now(), value.wanted(), state);
     }
 
     /// For many nodes, one row stands for all that have the same values.
@@ -90,15 +81,17 @@ record TunedSetting(
         return new TunedSetting(nodes, key, before, now, wanted, state);
     }
 
-    private static String old(TunedNode before, String key) {
-        Optional<KernelValue> found =
-                before.values().stream().filter(each -> each.key().equals(key)).findFirst();
-        return found.map(KernelValue::now).orElse("");
+    private static String old(KernelStatus before, KernelValue value) {
+        return before.values().stream()
+                .filter(each -> each.key().equals(value.key()))
+                .map(each -> each.hasDrifted() ? each.lowered() : each.now())
+                .findFirst()
+                .orElse(value.now());
     }
 
     /// Whether it was changed, or is not as it should be though the machine has it.
     boolean isNews() {
-        return state != State.GOOD && state != State.OF_HOST;
+        return state != State.GOOD && state != State.OF_HOST && state != State.MISSING;
     }
 
     static View<TunedSetting> view() {
@@ -112,7 +105,7 @@ record TunedSetting(
                 .tinted(each ->
                         switch (each.state()) {
                             case GOOD, SET -> Tint.GOOD;
-                            case DIFFERS, REFUSED, OF_HOST -> Tint.BAD;
+                            case DIFFERS, REFUSED, OF_HOST, MISSING -> Tint.BAD;
                         })
                 .data(TunedSetting::data);
     }

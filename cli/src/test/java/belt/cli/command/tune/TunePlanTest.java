@@ -2,35 +2,33 @@ package belt.cli.command.tune;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import belt.operations.machines.node.TunedNode;
-import belt.provision.KernelValue;
+import belt.core.Outcome;
+import belt.model.kernel.KernelStatus;
+import belt.model.kernel.KernelValue;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /// The lines of `belt tune --plan` for a node.
 class TunePlanTest {
-    private static final KernelValue GOOD =
-            new KernelValue("net.a", "4096", "4096", KernelValue.State.GOOD);
-
-    private static List<String> lines(boolean back, Map<String, String> original, KernelValue now) {
-        return Tune.planned(new TunedNode("n1", List.of(now), original, true), back).lines();
+    private static List<String> lines(boolean back, KernelValue.State state, String now) {
+        var value = new KernelValue("net.a", now, "4096", state, false, "");
+        var status = new KernelStatus(1, List.of(value), false, true, "");
+        return Tune.planned(new Outcome.Done<>("n1", status), back).lines();
     }
 
     @Test
-    void valuesThatChangeAreShown() {
-        var low = new KernelValue("net.a", "128", "4096", KernelValue.State.DIFFERS);
-        assertThat(lines(false, Map.of(), low))
+    void valuesThatChangeOrAreRefusedAreShown() {
+        assertThat(lines(false, KernelValue.State.DIFFERS, "128"))
                 .containsExactly("~ node n1", "  - net.a: 128", "  + net.a: 4096");
-        assertThat(lines(true, Map.of("net.a", "128"), GOOD))
-                .containsExactly("~ node n1", "  - net.a: 4096", "  + net.a: 128");
+        assertThat(lines(false, KernelValue.State.REFUSED, "128"))
+                .containsExactly("~ node n1", "  the kernel refuses net.a = 4096 and keeps 128");
     }
 
     @Test
     void aChangeOfTheFileAloneHasAName() {
-        assertThat(lines(false, Map.of(), GOOD))
+        assertThat(lines(false, KernelValue.State.GOOD, "4096"))
                 .containsExactly("~ node n1  writes /etc/sysctl.d/90-belt.conf");
-        assertThat(lines(true, Map.of("net.a", "4096"), GOOD))
+        assertThat(lines(true, KernelValue.State.GOOD, "4096"))
                 .containsExactly("~ node n1  removes /etc/sysctl.d/90-belt.conf");
     }
 }

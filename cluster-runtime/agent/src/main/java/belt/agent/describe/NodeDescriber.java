@@ -188,6 +188,7 @@ public final class NodeDescriber {
     private static List<String> withCommonFeatures(String... features) {
         return Stream.of(
                         MinimumVersion.FEATURES,
+                        List.of(NodeDescription.KERNEL_SETTINGS),
                         List.of(NodeDescription.HANDOVERS),
                         List.of(features),
                         ContainerFeatures.CURRENT.supported())

@@ -78,6 +78,7 @@ public final class Dispatcher implements AutoCloseable {
     private final VolumeReports volumes;
     private final InstantSource clock;
     private final CertificateFeed certificates;
+    private final KernelFeed kernels;
     private final StandbyOrders standby;
     private final SessionTable sessions;
     private final NewsQueue news = new NewsQueue(System.nanoTime(), this::sendNetworks);
@@ -118,6 +119,7 @@ public final class Dispatcher implements AutoCloseable {
         this.volumes = new VolumeReports(store, proposer);
         this.clock = clock;
         this.certificates = new CertificateFeed(store);
+        this.kernels = new KernelFeed(store, System.nanoTime());
         this.standby = new StandbyOrders(store, managers);
         this.watch = store.watch(_ -> {});
         this.heartbeatReply = new SessionMessage.HeartbeatReply(heartbeat());
@@ -260,6 +262,7 @@ public final class Dispatcher implements AutoCloseable {
         networks.publish();
         drain.published();
         release();
+        kernels.publish(System.nanoTime());
         news.send(System.nanoTime());
         sessionCount = sessions.all().size();
         ingress.publish();
@@ -506,6 +509,9 @@ public final class Dispatcher implements AutoCloseable {
         NodeLink link = session.link;
         liveness.connected(node, hello, link, System.nanoTime());
         intake.take(node.id(), hello.tasks());
+        if (hello.description().knowsKernelSettings()) {
+            kernels.greet(session);
+        }
         store.read(view -> {
             session.resync(view);
             return true;
@@ -530,6 +536,7 @@ public final class Dispatcher implements AutoCloseable {
     private void ended(Session session) {
         news.remove(session);
         standby.disconnected(session);
+        kernels.disconnected(session);
         networks.disconnected(session);
         drain.disconnected(session);
         ingress.disconnected(session);

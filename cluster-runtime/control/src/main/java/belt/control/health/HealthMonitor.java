@@ -1,5 +1,6 @@
 package belt.control.health;
 
+import belt.api.KernelMessage;
 import belt.control.alert.Notifier;
 import belt.core.Loop;
 import belt.model.ClusterRestore;
@@ -57,6 +58,7 @@ public final class HealthMonitor implements AutoCloseable {
     private final TaskIndex tasks = new TaskIndex();
     private final ProblemTracker tracker = new ProblemTracker();
     private final Map<NodeId, List<NodeWarning>> warnings = new ConcurrentHashMap<>();
+    private final Map<NodeId, KernelMessage.Troubles> kernels = new ConcurrentHashMap<>();
     private final Map<ServiceId, ServiceVerdict> verdicts = new HashMap<>();
     private final Watch watch;
 
@@ -137,6 +139,15 @@ public final class HealthMonitor implements AutoCloseable {
         }
     }
 
+    /// Replaces what is wrong with a node's kernel settings. Does not block.
+    public void reported(NodeId node, KernelMessage.Troubles current) {
+        if (current.equals(KernelMessage.Troubles.NONE)) {
+            kernels.remove(node);
+        } else {
+            kernels.put(node, current);
+        }
+    }
+
     /// Notes that a second machine has tried to connect as a node. Does not block.
     public void refused(NodeId node, String address) {
         if (clones.put(node, new Clone(address, clock.instant())) == null) {
@@ -197,6 +208,8 @@ public final class HealthMonitor implements AutoCloseable {
         }
         ImpairmentRules.of(view.nodes(), reachable).forEach(found);
         TunnelRules.of(view.nodes()).forEach(found);
+        kernels.keySet().removeIf(id -> view.node(id).isEmpty());
+        KernelRules.of(view, kernels).forEach(found);
         if (view.restore().filter(ClusterRestore::trial).isEmpty()) {
             view.find(GroupPolicy.KIND, GroupPolicy.NAME).ifPresent(rules::checkAutoscaler);
         }

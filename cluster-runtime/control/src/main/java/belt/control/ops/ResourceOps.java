@@ -10,6 +10,7 @@ import belt.model.ResourceType;
 import belt.model.StoredResource;
 import belt.model.TypedResource;
 import belt.model.dns.DnsSettings;
+import belt.model.kernel.KernelSettings;
 import belt.model.state.GroupPolicy;
 import belt.model.state.ProxySettings;
 import belt.model.state.SecretForm;
@@ -115,7 +116,8 @@ public final class ResourceOps {
     }
 
     private static boolean isSettingsEdit(View view, ResourceChange change) {
-        return (change.type().equals(DnsSettings.KIND) || change.type().equals(ProxySettings.KIND))
+        return List.of(DnsSettings.KIND, KernelSettings.KIND, ProxySettings.KIND)
+                        .contains(change.type())
                 && (change.secret() != null
                         || !view.resource(change.type(), change.name())
                                 .map(StoredResource::payload)

@@ -1,6 +1,7 @@
 package belt.daemon.config;
 
 import belt.model.Location;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -156,6 +157,13 @@ public record DaemonConfig(
                 logLevel,
                 location,
                 new BuiltIn(other, builtIn.logDir(), builtIn.timers()));
+    }
+
+    /// Whether this is the daemon that belt has installed on the machine. Any other must not change the machine's kernel limits.
+    public boolean isInstalled() {
+        return stateDir.equals(Path.of("/var/lib/belt"))
+                && tlsDir.startsWith("/etc/belt")
+                && Files.exists(Path.of("/etc/belt/beltd.yaml"));
     }
 
     public Timers timers() {

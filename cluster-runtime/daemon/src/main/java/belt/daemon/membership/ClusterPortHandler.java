@@ -5,6 +5,7 @@ import belt.api.AttachmentMessage;
 import belt.api.CertificateMessage;
 import belt.api.ImageMessage;
 import belt.api.JoinMessage;
+import belt.api.KernelMessage;
 import belt.api.Message;
 import belt.api.MessageCodec;
 import belt.api.RoleMessage;
@@ -251,6 +252,8 @@ public final class ClusterPortHandler implements StreamListener {
             case VolumeMessage.VolumeList answer ->
                     leader.volumes().received(link.nodeId(), answer);
             case TaskMessage.UsageReport report -> leader.surveys().received(link.nodeId(), report);
+            case KernelMessage.Troubles troubles ->
+                    leader.health().reported(link.nodeId(), troubles);
             case SessionMessage.Warnings(var warnings) ->
                     leader.health().reported(link.nodeId(), warnings);
             case SessionMessage.QueryReply reply -> leader.queries().received(link, reply);

@@ -1,5 +1,6 @@
 package belt.daemon.membership;
 
+import belt.api.KernelMessage;
 import belt.api.Message;
 import belt.api.RoleMessage;
 import belt.api.SessionMessage;
@@ -212,6 +213,7 @@ public final class LeaderRole implements AutoCloseable {
 
     private void admit(NodeLink link, SessionMessage.Hello hello) {
         health.reported(link.nodeId(), List.of());
+        health.reported(link.nodeId(), KernelMessage.Troubles.NONE);
         surveys().connected(link);
         volumes.connected(link);
         dispatcher.received(link, hello);

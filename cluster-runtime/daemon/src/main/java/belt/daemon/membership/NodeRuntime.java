@@ -17,6 +17,7 @@ import belt.model.NodeId;
 import belt.model.Platform;
 import belt.model.health.TakenPort;
 import java.net.InetSocketAddress;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -97,6 +98,11 @@ public interface NodeRuntime {
 
     /// Blocks or allows the outbound connections of all tasks. Returns when that is in force.
     default void isolateTasks(boolean isolated) {}
+
+    /// The directory whose `proc` and `etc` get the cluster's kernel settings; empty if the node must leave them alone.
+    default Optional<Path> kernelRoot() {
+        return Optional.empty();
+    }
 
     /// The published ports that the node leaves to other programs.
     default List<TakenPort> takenPorts() {

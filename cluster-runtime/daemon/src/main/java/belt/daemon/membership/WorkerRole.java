@@ -8,6 +8,7 @@ import belt.agent.health.WarningReporter;
 import belt.agent.image.ImageExchange;
 import belt.agent.image.NodeImages;
 import belt.agent.journal.FileJournal;
+import belt.agent.kernel.KernelFollower;
 import belt.agent.network.AttachmentRequests;
 import belt.agent.network.LeaderDirectory;
 import belt.agent.spot.SpotNotices;
@@ -74,6 +75,7 @@ public final class WorkerRole implements AgentListener, AutoCloseable {
     private final QueryResponder queries;
     private final Optional<SpotNotices> spot;
     private final WarningReporter warnings;
+    private final KernelFollower kernel;
     private final RaftRequests raft;
     private final OwnLeaderAddress ownAddress;
 
@@ -131,6 +133,7 @@ public final class WorkerRole implements AgentListener, AutoCloseable {
                         config.tlsDir(),
                         this::send,
                         clock);
+        this.kernel = new KernelFollower(runtime.kernelRoot(), this::send, clock);
         this.spot = SpotNotices.of(config.labels(), this::send);
         this.trust = new WorkerTrust(config, owner, agent, client, timer, clock);
         this.raft = new RaftRequests(agent, this::retry);
@@ -153,6 +156,7 @@ public final class WorkerRole implements AgentListener, AutoCloseable {
         runtime.images().ifPresent(images -> images.join(activeRole.membership(config, client)));
         runtime.checkConnections(() -> activeRole.otherManagers(config.site()));
         runtime.conditions().onChange(activeRole::sendConditions);
+        activeRole.kernel.start();
         activeRole.agent.start();
         activeRole.ownAddress.plan();
         activeRole.trust.start();
@@ -215,6 +219,7 @@ public final class WorkerRole implements AgentListener, AutoCloseable {
         var all =
                 new ArrayList<>(
                         List.of(timer.loop(), journal.loop(), warnings.loop(), trust.loop()));
+        all.add(kernel.loop());
         spot.ifPresent(notices -> all.add(notices.loop()));
         return all;
     }
@@ -394,7 +399,7 @@ public final class WorkerRole implements AgentListener, AutoCloseable {
 
     @Override
     public void received(Message message) {
-        if (trust.handle(message)) {
+        if (trust.handle(message) || kernel.handle(message)) {
             return;
         }
         switch (message) {
@@ -436,6 +441,7 @@ public final class WorkerRole implements AgentListener, AutoCloseable {
         runtime.images().ifPresent(NodeImages::leave);
         spot.ifPresent(SpotNotices::close);
         warnings.close();
+        kernel.close();
         agent.close();
         journal.close();
         timer.close();

@@ -74,6 +74,7 @@ public final class FakeMachine {
     private volatile String hardwareId = "";
     private volatile CompletableFuture<Void> greetings = CompletableFuture.completedFuture(null);
     private volatile boolean keepsImages;
+    private volatile Optional<Path> kernelRoot = Optional.empty();
     private volatile Optional<MachineMeter> machineMeter = Optional.empty();
     private volatile Optional<Opened> opened = Optional.empty();
     private volatile Optional<AdoptionApi.Adoptions> adoptions = Optional.empty();
@@ -197,6 +198,12 @@ public final class FakeMachine {
 
     public FakeMachine adopting(AdoptionApi.Adoptions node) {
         adoptions = Optional.of(node);
+        return this;
+    }
+
+    /// Lets the daemon tune the kernel in this directory, from its next start.
+    public FakeMachine kernelIn(Path root) {
+        kernelRoot = Optional.of(root);
         return this;
     }
 
@@ -355,6 +362,11 @@ public final class FakeMachine {
         @Override
         public Optional<AdoptionApi.Adoptions> adoptions() {
             return adoptions;
+        }
+
+        @Override
+        public Optional<Path> kernelRoot() {
+            return kernelRoot;
         }
 
         @Override

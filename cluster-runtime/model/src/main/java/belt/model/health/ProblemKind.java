@@ -35,7 +35,9 @@ public enum ProblemKind {
     WIREGUARD_MISSING,
     PORT_TAKEN,
     NODE_IMPAIRED,
-    MANAGER_STALLED;
+    MANAGER_STALLED,
+    KERNEL_DRIFT,
+    KERNEL_REJECTED;
 
     /// The name in the API, metrics and alerts, such as `node-down`.
     public String id() {

@@ -20,6 +20,7 @@ import belt.model.dns.DnsWithdrawal;
 import belt.model.drain.Drain;
 import belt.model.health.AlertDelivery;
 import belt.model.health.AlertReceiver;
+import belt.model.kernel.KernelSettings;
 import java.util.List;
 import java.util.Optional;
 
@@ -49,6 +50,7 @@ public final class ResourceTypes {
                     HostCertificate.KIND,
                     HttpsKeyRotation.KIND,
                     ImageTags.KIND,
+                    KernelSettings.KIND,
                     MigrationMarker.KIND,
                     MirrorLease.KIND,
                     MirrorPart.KIND,

@@ -186,12 +186,6 @@ public final class AccessWiring {
         return ssh(context.limits().timeout());
     }
 
-    /// For short commands on many machines: one that hangs is given up after a minute, or a tenth of a longer `--timeout`.
-    public ClusterSsh promptSsh() {
-        long seconds = context.limits().timeout().toSeconds();
-        return ssh(Duration.ofSeconds(Math.clamp(60, seconds / 10, seconds)));
-    }
-
     private ClusterSsh ssh(Duration timeout) {
         return ssh(timeout, () -> managerFinder().nodes());
     }

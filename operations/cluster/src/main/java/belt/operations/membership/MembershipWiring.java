@@ -22,6 +22,7 @@ import belt.operations.membership.join.JoinRole;
 import belt.operations.membership.join.JoinUserData;
 import belt.operations.membership.join.Joiner;
 import belt.operations.membership.join.SiteSurvey;
+import belt.operations.membership.kernel.KernelTuning;
 import belt.operations.membership.member.Departure;
 import belt.operations.membership.member.DrainOperations;
 import belt.operations.membership.member.Drainer;
@@ -162,6 +163,10 @@ public final class MembershipWiring {
                 nodeChanges(),
                 access.polling(),
                 progress);
+    }
+
+    public KernelTuning kernelTuning() {
+        return new KernelTuning(context.cluster(), access.apis(), access.polling());
     }
 
     public NodeChanges nodeChanges() {

@@ -38,6 +38,7 @@ final class AdminSteps {
                     UpStep.ConfigureDns _,
                     UpStep.RemoveDns _,
                     UpStep.ConfigureProxy _,
+                    UpStep.ConfigureKernels _,
                     UpStep.ConfigureEngines _,
                     UpStep.ChangeRole _,
                     UpStep.SetLabels _,

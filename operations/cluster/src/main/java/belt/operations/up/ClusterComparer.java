@@ -1,8 +1,11 @@
 package belt.operations.up;
 
+import belt.model.kernel.KernelPolicy;
+import belt.model.kernel.KernelSettings;
 import belt.model.state.ProxySettings;
 import belt.operations.access.api.Apis;
 import belt.operations.applications.stack.StackPlan;
+import belt.operations.membership.kernel.KernelTuning;
 import belt.operations.up.clusterfile.ClusterFile;
 import belt.operations.workspace.plan.Phrase;
 import belt.operations.workspace.plan.PlannedChange;
@@ -41,6 +44,11 @@ public record ClusterComparer(
         if (whole && !file.proxy().equals(proxySettings(all))) {
             every.add(new UpStep.ConfigureProxy(file.proxy()));
         }
+        if (whole && !kernelSettings(all).matchesFile(file.kernel().orElse(null))) {
+            every.add(
+                    new UpStep.ConfigureKernels(
+                            file.kernel().orElse(KernelPolicy.DEFAULT), file.kernel().isPresent()));
+        }
         if (whole) {
             every.addAll(groups.steps(file, all, compose.definedServices()));
             every.addAll(alerts.steps(file, all));
@@ -55,6 +63,12 @@ public record ClusterComparer(
                 waiting(compose.allServices(), all),
                 whole,
                 risks.of(current, steps, stacks));
+    }
+
+    private KernelSettings kernelSettings(CurrentState state) throws InterruptedException {
+        return state.nodes().isEmpty()
+                ? KernelSettings.DEFAULT
+                : KernelTuning.read(apis.recentManager());
     }
 
     private ProxySettings proxySettings(CurrentState state) throws InterruptedException {

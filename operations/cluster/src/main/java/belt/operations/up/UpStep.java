@@ -9,9 +9,12 @@ import belt.model.Availability;
 import belt.model.dns.DnsSettings;
 import belt.model.group.GroupLabels;
 import belt.model.health.AlertReceiver;
+import belt.model.kernel.KernelPolicy;
 import belt.model.state.ProxySettings;
 import belt.operations.applications.stack.StackPlan;
 import belt.operations.machines.firewall.RuleChange;
+import belt.operations.membership.kernel.KernelTuning;
+import belt.operations.membership.kernel.TunePlan;
 import belt.operations.up.clusterfile.ClusterFile;
 import belt.operations.up.clusterfile.GroupRules;
 import belt.operations.workspace.cluster.PoolRequest;
@@ -207,6 +210,20 @@ public sealed interface UpStep extends Step<UpTarget> {
         public void execute(UpTarget target) throws InterruptedException {
             ResourceClient resources = target.apis().manager().client().resources();
             resources.put(ProxySettings.KIND, ProxySettings.NAME, settings);
+        }
+    }
+
+    /// @param fromFile false if the file has lost its key
+    record ConfigureKernels(KernelPolicy policy, boolean fromFile) implements UpStep {
+        @Override
+        public PlannedChange planned() {
+            return TunePlan.planned(policy);
+        }
+
+        @Override
+        public void execute(UpTarget target) throws InterruptedException {
+            KernelTuning.change(
+                    target.apis().manager().client(), stored -> stored.with(policy, fromFile));
         }
     }
 

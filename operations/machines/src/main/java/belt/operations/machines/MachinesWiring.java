@@ -30,7 +30,6 @@ import belt.operations.machines.node.NodeBundles;
 import belt.operations.machines.node.NodeProvisioning;
 import belt.operations.machines.node.ProvisionFinish;
 import belt.operations.machines.node.ServerCertificates;
-import belt.operations.machines.node.Tuning;
 import belt.operations.machines.node.WireGuardSetup;
 import belt.operations.workspace.WorkspaceWiring;
 import belt.operations.workspace.cluster.ClusterContext;
@@ -39,7 +38,6 @@ import belt.operations.workspace.state.ClusterState;
 import belt.provider.MachineProvider;
 import belt.provider.PortRange;
 import belt.provision.NodeProvisioner;
-import belt.provision.SysctlProfile;
 import belt.provision.facts.FactsReader;
 import belt.provision.step.BundleCarrier;
 import belt.provision.step.StepRunner;
@@ -269,14 +267,5 @@ public final class MachinesWiring {
                 context.out(),
                 context.interrupts(),
                 context.limits().parallel());
-    }
-
-    public Tuning tuning(SysctlProfile profile) {
-        return new Tuning(
-                access.promptSsh(),
-                context.environment().clock(),
-                context.interrupts(),
-                context.limits().parallel(),
-                profile);
     }
 }

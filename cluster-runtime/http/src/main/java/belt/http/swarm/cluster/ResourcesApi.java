@@ -16,6 +16,7 @@ import belt.model.ResourceType;
 import belt.model.StoredResource;
 import belt.model.dns.DnsSettings;
 import belt.model.health.AlertReceiver;
+import belt.model.kernel.KernelSettings;
 import belt.model.state.OpenAdoption;
 import belt.model.state.OperationRecord;
 import belt.model.state.ResourceTypes;
@@ -151,6 +152,15 @@ public final class ResourcesApi {
             type.decode(resource);
         } catch (MalformedException e) {
             throw ApiError.badRequest("invalid " + type.name() + " payload: " + e.getMessage());
+        }
+        if (type.equals(KernelSettings.KIND)) {
+            KernelSettings.KIND
+                    .decode(resource)
+                    .policy()
+                    .findFault()
+                    .ifPresent(fault -> {
+                        throw ApiError.badRequest("invalid kernel settings: " + fault);
+                    });
         }
         if (!NAME.matcher(resource.name()).matches() || !fitsKind(type, resource)) {
             throw ApiError.badRequest("invalid " + type.name() + " name '" + resource.name() + "'");

@@ -16,6 +16,9 @@ public enum OperateProblem implements ProblemCode {
             "host.no-such-bundle",
             "Specify an available version, or omit --version and unset BELT_NODE_VERSION"),
     NOT_READY("node.not-ready", "Check the node's log: belt logs --unit beltd NODE"),
+    NOT_TUNED(
+            "node.not-tuned",
+            "Compare the node with the cluster's kernel settings: belt tune --plan NODE"),
     STILL_IN_DNS(
             "node.still-in-dns",
             "Repair the DNS service or its credentials, then run the command again"),

@@ -2,6 +2,7 @@ package belt.operations.up.clusterfile;
 
 import belt.model.Availability;
 import belt.model.ServiceSpec;
+import belt.model.kernel.KernelPolicy;
 import belt.model.state.ProxySettings;
 import belt.operations.applications.stack.Ownership;
 import belt.operations.applications.stack.PartialOwnership;
@@ -33,6 +34,7 @@ public record ClusterFile(
         List<String> compose,
         Optional<String> project,
         ProxySettings proxy,
+        Optional<KernelPolicy> kernel,
         PoolRequest pool,
         GroupRules rules,
         List<AlertEntry> alerts,
@@ -85,6 +87,7 @@ public record ClusterFile(
                 compose,
                 project,
                 proxy,
+                kernel,
                 pool,
                 rules,
                 alerts,

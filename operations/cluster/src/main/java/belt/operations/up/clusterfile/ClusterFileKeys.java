@@ -25,6 +25,7 @@ public final class ClusterFileKeys {
     static final Range REPLICAS = new Range(0, 1_000_000);
     static final Range REPLACEMENTS = new Range(0, 1000);
 
+    static final Range KERNEL_NODES = new Range(0, 1_000_000);
     private static final ListOf STRINGS = new ListOf(Basic.STRING);
 
     static final Section ENGINE =
@@ -139,6 +140,23 @@ public final class ClusterFileKeys {
                                     "Whether to [log every request](https.md#access-logs)")
                             .withDefault("false"));
 
+    static final Section KERNEL =
+            Section.of(
+                    Key.optional(
+                                    "automatic",
+                                    Basic.BOOLEAN,
+                                    "Whether the profile follows the numbers of nodes and tasks")
+                            .withDefault("true"),
+                    Key.optional(
+                                    "nodes",
+                                    KERNEL_NODES,
+                                    "Keep the profile large enough for this many nodes; 0 sets no floor")
+                            .withDefault(0),
+                    Key.optional(
+                            "minimums",
+                            new MapOf(Basic.COUNT),
+                            "Lowest values of single settings, by sysctl key"));
+
     static final Section AUTOSCALE =
             Section.of(
                     Key.optional("controller", CONTROLLER, "Where the autoscaler runs")
@@ -213,6 +231,10 @@ public final class ClusterFileKeys {
                             EngineKeys.KEY,
                             ENGINE,
                             "[Docker Engine options](belt-yaml.md#docker-engine-options) for all machines"),
+                    Key.optional(
+                            KernelKeys.KEY,
+                            KERNEL,
+                            "[Kernel settings](systems.md#kernel-tuning) for all nodes"),
                     Key.optional(
                             GroupKeys.KEY,
                             AUTOSCALE,

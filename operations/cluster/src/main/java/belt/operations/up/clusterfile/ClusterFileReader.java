@@ -102,6 +102,7 @@ public final class ClusterFileReader {
                         stack(label, top),
                         project(label, top),
                         ProxyKeys.read(top.get(ProxyKeys.KEY)),
+                        Optional.ofNullable(top.get(KernelKeys.KEY)).map(KernelKeys::read),
                         pool(top),
                         GroupKeys.rules(root, top.get(GroupKeys.KEY), groups),
                         AlertEntry.read(top.get(AlertEntry.KEY)),

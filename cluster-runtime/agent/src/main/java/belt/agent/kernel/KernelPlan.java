@@ -1,0 +1,74 @@
+package belt.agent.kernel;
+
+import java.math.BigInteger;
+import java.util.Map;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+
+/// Decides the values of a machine's kernel. A value is only lowered if belt has set it and no longer needs it.
+///
+/// @param previous belt's file as it is
+/// @param next what the cluster asks for now; its values are unused
+/// @param originals the values from before belt's first change
+/// @param configured what the owner's and the system's files set at boot
+record KernelPlan(
+        DropIn previous,
+        DropIn next,
+        Map<String, BigInteger> originals,
+        Map<String, BigInteger> configured) {
+    /// The settings that are wanted, and those that belt may have to restore.
+    SortedSet<String> keys() {
+        var keys = new TreeSet<>(next.wanted().keySet());
+        keys.addAll(originals.keySet());
+        return keys;
+    }
+
+    /// The value that each of the present settings should get.
+    Map<String, BigInteger> targets(Map<String, BigInteger> present) {
+        Map<String, BigInteger> earlier = previous.wanted();
+        Map<String, BigInteger> wanted = next.wanted();
+        var targets = new TreeMap<String, BigInteger>();
+        present.forEach((key, now) -> {
+            BigInteger value = now;
+            if (now.equals(previous.values().get(key))) {
+                // Belt's file also repeats higher values, which are the owner's.
+                if (earlier.containsKey(key) && now.compareTo(earlier.get(key)) <= 0) {
+                    value = originals.getOrDefault(key, now).min(now);
+                }
+                // At boot, belt's file has overridden those that sort before it.
+                value = value.max(configured.getOrDefault(key, value));
+            }
+            targets.put(key, value.max(wanted.getOrDefault(key, value)));
+        });
+        return targets;
+    }
+
+    /// The file that gives a kernel these values again at boot, without overriding a sufficient value of the owner's.
+    ///
+    /// @param changeable whether the machine may set a key
+    DropIn dropIn(Map<String, BigInteger> reached, Predicate<String> changeable) {
+        var values = new TreeMap<String, BigInteger>();
+        next.wanted()
+                .forEach((key, minimum) -> {
+                    // A setting is absent until its module is loaded.
+                    BigInteger value = reached.getOrDefault(key, previous.values().get(key));
+                    BigInteger owners = configured.get(key);
+                    if (value != null
+                            && changeable.test(key)
+                            && (owners == null || owners.compareTo(minimum) < 0)
+                            && (value.compareTo(minimum) >= 0
+                                    || previous.values().containsKey(key))) {
+                        values.put(key, value);
+                    }
+                });
+        return next.withValues(values);
+    }
+
+    /// Whether a setting's original value is still needed. It is not once belt has restored it, or the owner has set a higher one.
+    boolean keepsOriginal(String key, Map<String, BigInteger> reached) {
+        BigInteger minimum = next.wanted().get(key);
+        return minimum != null && reached.getOrDefault(key, minimum).compareTo(minimum) <= 0;
+    }
+}
