@@ -58,6 +58,7 @@ public final class Host {
     private final String name;
     private final String address;
     private final Daemon daemon;
+    private final HostKeyring keys = new HostKeyring();
     private final Map<String, File> files = new HashMap<>();
     private final Map<String, String> bundles = new TreeMap<>();
     private String linked = "";
@@ -82,6 +83,10 @@ public final class Host {
 
     public String name() {
         return name;
+    }
+
+    public HostKeyring keys() {
+        return keys;
     }
 
     public String address() {

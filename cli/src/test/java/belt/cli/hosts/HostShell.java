@@ -27,6 +27,11 @@ record HostShell(Host host, ChangeGate gate) {
         if (!host.isOn()) {
             throw new ShutOut();
         }
+        Optional<String> ofKeys =
+                host.keys().isChecked() ? host.keys().run(script) : Optional.empty();
+        if (ofKeys.isPresent()) {
+            return new Result(0, ofKeys.get());
+        }
         if (script.startsWith("to=")) {
             return receive(script, new String(in.readAllBytes(), StandardCharsets.UTF_8));
         }

@@ -7,11 +7,13 @@ import java.io.OutputStream;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
+import java.security.KeyPair;
 import java.security.KeyPairGenerator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import org.apache.sshd.common.config.keys.PublicKeyEntry;
 import org.apache.sshd.common.kex.BuiltinDHFactories;
 import org.apache.sshd.common.keyprovider.KeyPairProvider;
 import org.apache.sshd.common.session.Session;
@@ -43,12 +45,16 @@ final class HostSshd implements AutoCloseable {
                 List.of(ServerBuilder.DH2KEX.apply(BuiltinDHFactories.curve25519)));
         var keys = KeyPairGenerator.getInstance("EC");
         keys.initialize(256);
-        server.setKeyPairProvider(KeyPairProvider.wrap(keys.generateKeyPair()));
-        server.setPublickeyAuthenticator((_, _, _) -> true);
+        KeyPair hostKey = keys.generateKeyPair();
+        server.setKeyPairProvider(KeyPairProvider.wrap(hostKey));
+        hosts.forEach(host -> host.keys().hostKey = PublicKeyEntry.toString(hostKey.getPublic()));
+        server.setPublickeyAuthenticator((_, key, session) ->
+                shell(session).host().keys().accepts(PublicKeyEntry.toString(key)));
         server.addSessionListener(
                 new SessionListener() {
                     @Override
                     public void sessionCreated(Session session) {
+                        shell(session).host().keys().logins.incrementAndGet();
                         if (!shell(session).host().acceptsLogins()) {
                             session.close(true);
                         }

@@ -35,6 +35,7 @@ public final class Hosts implements AutoCloseable {
         for (int number = 1; number <= count; number++) {
             TestNode node = nodes.machine("node" + number, "127.99.0." + number);
             hosts.add(new Host(node.name(), node.address(), new Beltd(nodes, node)));
+            node.machine().ssh(hosts.getLast().keys());
         }
         this.sshd = new HostSshd(hosts, sshPort, gate);
         this.power = new HostPower(this::require, guests, gate);

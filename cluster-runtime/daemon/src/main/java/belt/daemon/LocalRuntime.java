@@ -39,6 +39,8 @@ import belt.daemon.config.OwnAddresses;
 import belt.daemon.config.PublicIpv6;
 import belt.daemon.join.JoinHostKey;
 import belt.daemon.membership.ClusterNode;
+import belt.daemon.trust.LocalSshAccess;
+import belt.daemon.trust.SshAccess;
 import belt.engine.ContainerTrial;
 import belt.engine.DockerEngine;
 import belt.http.swarm.adoption.AdoptionApi;
@@ -543,6 +545,11 @@ final class LocalRuntime implements NodeHost {
     @Override
     public Optional<Path> kernelRoot() {
         return addresses.config().isInstalled() ? Optional.of(Path.of("/")) : Optional.empty();
+    }
+
+    @Override
+    public SshAccess ssh() {
+        return addresses.config().isInstalled() ? new LocalSshAccess() : SshAccess.NONE;
     }
 
     @Override

@@ -1,9 +1,11 @@
 package belt.farm;
 
+import belt.core.shell.AuthorizedKeysEdit;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Locale;
 import java.util.stream.Collectors;
 
 /// Applies the effects of belt's scripts to a simulated machine. It recognizes each script by a part of its text, and fails on any other.
@@ -109,6 +111,16 @@ record MachineShell(BundleScripts bundles) {
         } else if (script.has("mv -f belt_host_key")) {
             machine.hostKey = machine.nextHostKey;
             machine.disk.write(SimulatedMachine.HOST_KEY, FarmSshd.publicLine(machine.hostKey));
+        } else if (script.has("getent passwd")) {
+            var edit = new Script(script.variable("edit"));
+            var _ =
+                    new SimulatedSshAccess(machine.disk)
+                            .edit(
+                                    AuthorizedKeysEdit.valueOf(
+                                            edit.variable("mode").toUpperCase(Locale.ROOT)),
+                                    Script.words(edit.variable("old")),
+                                    edit.variable("new"),
+                                    "");
         } else if (script.has("authorized_keys")) {
             machine.disk.write(SimulatedMachine.AUTHORIZED_KEYS, editKeys(run));
         } else {
@@ -119,13 +131,7 @@ record MachineShell(BundleScripts bundles) {
 
     private static String editKeys(Execution run) throws IOException {
         String keys = run.machine().disk.read(SimulatedMachine.AUTHORIZED_KEYS);
-        if (!run.script().has("getent passwd")) {
-            return without(keys, Script.words(run.script().find("^set -- (.*)"))) + run.readInput();
-        }
-        var edit = new Script(run.script().variable("edit"));
-        return edit.variable("mode").equals("add")
-                ? keys + edit.variable("new") + "\n"
-                : without(keys, Script.words(edit.variable("old")));
+        return without(keys, Script.words(run.script().find("^set -- (.*)"))) + run.readInput();
     }
 
     private static String without(String text, List<String> parts) {

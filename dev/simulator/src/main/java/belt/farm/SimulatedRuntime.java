@@ -10,6 +10,7 @@ import belt.daemon.TlsFacts;
 import belt.daemon.config.OwnAddresses;
 import belt.daemon.join.JoinHostKey;
 import belt.daemon.membership.NodeRuntime;
+import belt.daemon.trust.SshAccess;
 import belt.model.DiskOrder;
 import belt.model.EngineDescription;
 import belt.model.NodeDescription;
@@ -88,6 +89,11 @@ record SimulatedRuntime(
 
     @Override
     public void leaveNetworks() {}
+
+    @Override
+    public SshAccess ssh() {
+        return new SimulatedSshAccess(new MachineDisk(root));
+    }
 
     @Override
     public Optional<Path> kernelRoot() {

@@ -10,7 +10,10 @@ public enum AuthorizedKeysEdit {
     /// Removes the old keys, and all marked keys except the new one.
     REMOVE,
     /// Removes only the old keys.
-    REVOKE;
+    REVOKE,
+
+    /// Changes nothing. Prints `new` for each line with the new key, and `old` for each that {@link #REMOVE} would drop.
+    LIST;
 
     /// The script, which must run as root.
     ///

@@ -3,6 +3,7 @@
 # mode=add     repeats each line that has one of the $old keys (Base64) with the $new key, the same options and $mark.
 # mode=remove  drops the $old keys, and marked keys that an abandoned rotation has left.
 # mode=revoke  drops only the $old keys.
+# mode=list    only prints "new" for each line with the $new key, and "old" for each that mode=remove would drop.
 # The file is replaced by a rename, so a crash or a full disk locks nobody out.
 : "${mode?}" "${old?}" "${new?}" "${mark?}"
 set -eu
@@ -16,7 +17,12 @@ after=$(printf '%s\n' "$before" | awk -v mode="$mode" -v old="$old" -v new="$new
             line = lines[n]
             key = ""
             for (i = 1; i <= count; i++) if (index(line, keys[i])) key = keys[i]
-            stale = key != "" || (mode == "remove" && index(line, mark) && !index(line, new))
+            stale = key != "" || ((mode == "remove" || mode == "list") && index(line, mark) && !index(line, new))
+            if (mode == "list") {
+                if (stale) print "old"
+                else if (index(line, new) && line !~ /^[ \t]*#/) print "new"
+                continue
+            }
             if (mode == "add" || !stale) print line
             if (mode != "add" || key == "") continue
             options = substr(line, 1, index(line, key) - 1)
@@ -28,6 +34,10 @@ after=$(printf '%s\n' "$before" | awk -v mode="$mode" -v old="$old" -v new="$new
             present[copy] = 1
         }
     }')
+if [ "$mode" = list ]; then
+    printf '%s\n' "$after"
+    exit 0
+fi
 [ "$after" != "$before" ] || exit 0
 copy=$(mktemp "$1.XXXXXX")
 trap 'rm -f "$copy"' EXIT

@@ -159,7 +159,7 @@ public record DaemonConfig(
                 new BuiltIn(other, builtIn.logDir(), builtIn.timers()));
     }
 
-    /// Whether this is the daemon that belt has installed on the machine. Any other must not change the machine's kernel limits.
+    /// Whether this is the daemon that belt has installed on the machine. Any other must not change the machine's kernel limits or SSH keys.
     public boolean isInstalled() {
         return stateDir.equals(Path.of("/var/lib/belt"))
                 && tlsDir.startsWith("/etc/belt")

@@ -11,6 +11,7 @@ import belt.agent.usage.TaskMeter;
 import belt.agent.volume.EngineVolumes;
 import belt.agent.volume.LocalVolumes;
 import belt.api.NetworkMessage;
+import belt.daemon.trust.SshAccess;
 import belt.http.swarm.adoption.AdoptionApi;
 import belt.model.NodeDescription;
 import belt.model.NodeId;
@@ -102,6 +103,10 @@ public interface NodeRuntime {
     /// The directory whose `proc` and `etc` get the cluster's kernel settings; empty if the node must leave them alone.
     default Optional<Path> kernelRoot() {
         return Optional.empty();
+    }
+
+    default SshAccess ssh() {
+        return SshAccess.NONE;
     }
 
     /// The published ports that the node leaves to other programs.

@@ -135,7 +135,7 @@ public final class WorkerRole implements AgentListener, AutoCloseable {
                         clock);
         this.kernel = new KernelFollower(runtime.kernelRoot(), this::send, clock);
         this.spot = SpotNotices.of(config.labels(), this::send);
-        this.trust = new WorkerTrust(config, owner, agent, client, timer, clock);
+        this.trust = new WorkerTrust(config, owner, agent, runtime.ssh(), client, timer, clock);
         this.raft = new RaftRequests(agent, this::retry);
         this.ownAddress =
                 new OwnLeaderAddress(

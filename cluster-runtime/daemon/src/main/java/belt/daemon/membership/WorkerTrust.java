@@ -8,7 +8,7 @@ import belt.core.Deadline;
 import belt.core.Loop;
 import belt.daemon.config.DaemonConfig;
 import belt.daemon.trust.AccessFollower;
-import belt.daemon.trust.RetiredSshKeys;
+import belt.daemon.trust.SshAccess;
 import belt.pki.Pem;
 import belt.transport.StreamClient;
 import java.time.Duration;
@@ -29,17 +29,13 @@ public final class WorkerTrust {
             DaemonConfig config,
             ClusterNode owner,
             Agent agent,
+            SshAccess ssh,
             StreamClient client,
             SharedTimer timer,
             InstantSource clock) {
         this.owner = owner;
         this.agent = agent;
-        this.access =
-                new AccessFollower(
-                        owner.apiTls(),
-                        keys -> RetiredSshKeys.remove(config, keys),
-                        agent::send,
-                        clock);
+        this.access = new AccessFollower(owner.apiTls(), ssh, agent::send, clock);
         this.renewal =
                 new CertificateRenewal(
                         owner.identity(),

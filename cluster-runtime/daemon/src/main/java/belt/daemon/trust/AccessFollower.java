@@ -19,7 +19,6 @@ import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
-import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -31,24 +30,22 @@ public final class AccessFollower {
     private static final Duration RESEND = Duration.ofSeconds(20);
 
     private final ApiTls tls;
-    private final Consumer<AccessPolicy.Ssh> authorizedKeys;
+    private final SshAccess ssh;
     private final Predicate<Message> leader;
     private final InstantSource clock;
     private volatile AccessPolicy wanted = AccessPolicy.NONE;
     private volatile AccessPolicy attempted = AccessPolicy.NONE;
     private AccessPolicy.Ssh appliedSsh = AccessPolicy.NONE.ssh();
+    private SshKeyState sshKeys = SshKeyState.UNKNOWN;
     private @Nullable CertificateRequest request;
     private Deadline resend = Deadline.in(Duration.ZERO);
     private String refusal = "";
 
     /// @param leader sends a message; false if there is no session
     public AccessFollower(
-            ApiTls tls,
-            Consumer<AccessPolicy.Ssh> authorizedKeys,
-            Predicate<Message> leader,
-            InstantSource clock) {
+            ApiTls tls, SshAccess ssh, Predicate<Message> leader, InstantSource clock) {
         this.tls = tls;
-        this.authorizedKeys = authorizedKeys;
+        this.ssh = ssh;
         this.leader = leader;
         this.clock = clock;
     }
@@ -88,11 +85,12 @@ public final class AccessFollower {
         }
         try {
             if (!policy.ssh().equals(appliedSsh)) {
-                authorizedKeys.accept(policy.ssh());
+                sshKeys = SshKeyState.UNKNOWN;
+                sshKeys = SshKeyState.apply(policy.ssh(), ssh);
                 appliedSsh = policy.ssh();
             }
         } catch (BeltException e) {
-            LOG.warn("cannot remove retired SSH keys: {}", e.getMessage());
+            LOG.warn("cannot update the SSH keys: {}", e.getMessage());
         }
         attempted = policy;
     }
@@ -151,6 +149,9 @@ public final class AccessFollower {
 
     private synchronized SessionMessage.QueryReply status(SessionMessage.Query query) {
         AccessPolicy policy = wanted;
+        if (!policy.equals(attempted)) {
+            return reply(query, 0, "", "");
+        }
         try {
             boolean applied = followApi(policy.api());
             String certificate =
@@ -163,7 +164,7 @@ public final class AccessFollower {
         }
     }
 
-    private static SessionMessage.QueryReply reply(
+    private SessionMessage.QueryReply reply(
             SessionMessage.Query query, long revision, String certificate, String error) {
         byte[] body =
                 JsonBodies.bytes(json ->
@@ -171,6 +172,8 @@ public final class AccessFollower {
                             status.number("Revision", revision);
                             status.text("Certificate", certificate);
                             status.text("Error", error);
+                            status.text("SshKey", sshKeys.key());
+                            status.flag("OldSshKeys", sshKeys.hasOldKeys());
                         }));
         return new SessionMessage.QueryReply(
                 query.number(), 200, new String(body, StandardCharsets.UTF_8));

@@ -16,6 +16,7 @@ import belt.daemon.config.BuildVersion;
 import belt.daemon.config.OwnAddresses;
 import belt.daemon.join.JoinHostKey;
 import belt.daemon.membership.ClusterNode;
+import belt.daemon.trust.SshAccess;
 import belt.engine.DockerEngine;
 import belt.http.swarm.adoption.AdoptionApi;
 import belt.http.swarm.network.ClusterNetworks;
@@ -74,6 +75,7 @@ public final class FakeMachine {
     private volatile String hardwareId = "";
     private volatile CompletableFuture<Void> greetings = CompletableFuture.completedFuture(null);
     private volatile boolean keepsImages;
+    private volatile SshAccess ssh = SshAccess.NONE;
     private volatile Optional<Path> kernelRoot = Optional.empty();
     private volatile Optional<MachineMeter> machineMeter = Optional.empty();
     private volatile Optional<Opened> opened = Optional.empty();
@@ -198,6 +200,12 @@ public final class FakeMachine {
 
     public FakeMachine adopting(AdoptionApi.Adoptions node) {
         adoptions = Optional.of(node);
+        return this;
+    }
+
+    /// Takes effect at the daemon's next start.
+    public FakeMachine ssh(SshAccess keys) {
+        ssh = keys;
         return this;
     }
 
@@ -367,6 +375,11 @@ public final class FakeMachine {
         @Override
         public Optional<Path> kernelRoot() {
             return kernelRoot;
+        }
+
+        @Override
+        public SshAccess ssh() {
+            return ssh;
         }
 
         @Override

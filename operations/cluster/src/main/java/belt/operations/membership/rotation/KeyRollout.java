@@ -144,6 +144,14 @@ public final class KeyRollout {
         return failures;
     }
 
+    AccessPolicy policy() throws InterruptedException {
+        return apis.manager()
+                .client()
+                .resources()
+                .find(AccessPolicy.KIND, AccessPolicy.NAME)
+                .orElse(AccessPolicy.NONE);
+    }
+
     /// @return the policy's revision
     long publish(UnaryOperator<AccessPolicy> change) throws InterruptedException {
         var revision = new AtomicLong();
@@ -155,8 +163,8 @@ public final class KeyRollout {
 
     /// Asks the nodes through the leader until they have applied a revision.
     ///
-    /// @return the API certificates of those that have, under the same names
-    Map<String, String> awaitApplied(Map<String, NodeSummary> nodes, long revision)
+    /// @return the answers of those that have, or have failed to, under the same names
+    Map<String, AccessStatus> awaitApplied(Map<String, NodeSummary> nodes, long revision)
             throws InterruptedException {
         var pending = new HashMap<String, SessionClient.Question<AccessStatus>>();
         nodes.forEach((name, node) -> {
@@ -164,7 +172,7 @@ public final class KeyRollout {
                 pending.put(name, new SessionClient.Question<>(node.id(), NodeQuery.access()));
             }
         });
-        var certificates = new HashMap<String, String>();
+        var applied = new HashMap<String, AccessStatus>();
         var stalled = new AtomicReference<>(Deadline.in(STALLED));
         polling.until(() -> {
             var answers = apis.manager().client().sessions().ask(pending, QUERY_TIMEOUT);
@@ -175,9 +183,7 @@ public final class KeyRollout {
                     if (status.revision() >= revision) {
                         pending.remove(name);
                         stalled.set(Deadline.in(STALLED));
-                        if (status.error().isEmpty()) {
-                            certificates.put(name, status.certificate());
-                        }
+                        applied.put(name, status);
                     }
                 } else if (unreachable.containsKey(name)) {
                     pending.remove(name);
@@ -185,7 +191,7 @@ public final class KeyRollout {
             });
             return pending.isEmpty() || Objects.requireNonNull(stalled.get()).passed();
         });
-        return certificates;
+        return applied;
     }
 
     /// Waits until the lease has sent the new key, so that the cluster has it before the old one stops working.

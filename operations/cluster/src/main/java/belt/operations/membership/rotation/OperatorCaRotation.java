@@ -29,7 +29,6 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -100,8 +99,13 @@ public final class OperatorCaRotation {
         staged.findMissed().ifPresent(members.keySet()::retainAll);
         var asked = new HashMap<>(members);
         asked.keySet().removeAll(withoutSession);
-        Map<String, String> applied =
-                rollout.awaitApplied(asked, rollout.publish(policy -> policy.withApi(wanted)));
+        var applied = new HashMap<String, String>();
+        rollout.awaitApplied(asked, rollout.publish(policy -> policy.withApi(wanted)))
+                .forEach((name, status) -> {
+                    if (status.error().isEmpty()) {
+                        applied.put(name, status.certificate());
+                    }
+                });
         members.keySet().removeAll(applied.keySet());
         withoutSession.addAll(members.keySet());
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import belt.core.shell.AuthorizedKeysEdit;
 import belt.core.shell.ShellScript;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -37,7 +38,22 @@ class AuthorizedKeysTest {
                 .isEqualTo(edit(file, "add"));
     }
 
+    @Test
+    void listsTheNewKeyAndThoseThatAreToBeRemoved() throws Exception {
+        String keys =
+                "ssh-rsa OTHER\n# ssh-ed25519 NEW\nssh-ed25519 OLD+/1\nssh-ed25519 ABANDONED mark:\nssh-ed25519 NEW mark:\n";
+        Path file = Files.writeString(folder.resolve("authorized_keys"), keys);
+
+        assertThat(run(file, "list")).isEqualTo("old\nold\nnew\n");
+        assertThat(file).hasContent(keys);
+    }
+
     private static String edit(Path file, String mode) throws Exception {
+        assertThat(run(file, mode)).isEmpty();
+        return Files.readString(file);
+    }
+
+    private static String run(Path file, String mode) throws Exception {
         String script =
                 ShellScript.load(AuthorizedKeysEdit.class, "edit-authorized-keys.sh")
                         .with("mode", mode)
@@ -45,8 +61,8 @@ class AuthorizedKeysTest {
                         .with("new", "ssh-ed25519 NEW")
                         .with("mark", "mark:")
                         .text();
-        assertThat(new ProcessBuilder("sh", "-c", script, "sh", file.toString()).start().waitFor())
-                .isZero();
-        return Files.readString(file);
+        Process process = new ProcessBuilder("sh", "-c", script, "sh", file.toString()).start();
+        assertThat(process.waitFor()).isZero();
+        return new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     }
 }
