@@ -27,9 +27,9 @@ final class CommandLines {
             return names.contains(two) ? two : words.getFirst();
         }
 
-        /// The exit code with `--plan`. The canned managers are too old to distribute kernel settings.
+        /// The exit code with `--plan`.
         int planExit() {
-            return kind == Kind.REFUSES ? 2 : command().equals("tune") ? 10 : 0;
+            return kind == Kind.REFUSES ? 2 : 0;
         }
 
         /// The words that carry it out without a question.

@@ -62,7 +62,7 @@ class PlanTest {
                                     changesNothing(before, exit, row.words("--plan"));
                                     if (row.kind() == Kind.REFUSES) {
                                         assertThat(world.run().err).contains("[cli.no-plan]");
-                                    } else if (row.kind() != Kind.READS && exit == 0) {
+                                    } else if (row.kind() != Kind.READS) {
                                         assertThat(world.run().out).isNotEmpty();
                                     }
                                     String planned = world.run().out;
@@ -93,6 +93,10 @@ class PlanTest {
         run.belt(5, "service", "rm", "--plan", "web", "nosuch");
         run.belt(0, "machine", "stop", "--plan", "node[2:3]");
         assertThat(run.out).isEqualTo("~ machine node2  stop\n= machine node3  is stopped\n");
+        run.belt(0, "tune", "--plan", "node1");
+        assertThat(run.out)
+                .isEqualTo(
+                        "~ node node1\n  - net.core.somaxconn: 128\n  + net.core.somaxconn: 4096\n");
     }
 
     @Test

@@ -4,19 +4,25 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import belt.agent.describe.NodeDescriber;
+import belt.client.NodeQuery;
+import belt.client.SessionClient;
 import belt.core.BeltException;
+import belt.core.Outcome;
 import belt.core.testkit.KernelDirectory;
 import belt.daemon.testkit.TestNode;
 import belt.model.NodeDescription;
 import belt.model.NodeState;
 import belt.model.kernel.KernelPolicy;
 import belt.model.kernel.KernelSettings;
+import belt.model.kernel.KernelStatus;
 import belt.operations.membership.kernel.KernelTuning;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -24,7 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// `belt tune` and the key `kernel` on real daemons, whose kernels are directories.
-@Tag("full")
+@Tag("slow")
 class TuneTest {
     private static final String BACKLOG = "net.core.somaxconn";
     private static final String MAPS = "vm.max_map_count";
@@ -50,6 +56,22 @@ class TuneTest {
     }
 
     @Test
+    void aMinimumReachesAllNodesExceptRevertedOnes() throws Exception {
+        up("");
+        cluster.belt("tune --revert node2");
+
+        assertThat(cluster.belt("tune --min net.core.somaxconn=9000").err)
+                .contains("do not apply to reverted nodes: node2");
+        assertThat(List.of(manager.get(BACKLOG), worker.get(BACKLOG)))
+                .containsExactly("9000", "128");
+        assertThat(cluster.belt("tune --automatic off --plan").out).contains("stays reverted");
+
+        cluster.belt("tune");
+        assertThat(worker.get(BACKLOG)).isEqualTo("9000");
+    }
+
+    @Test
+    @Tag("full")
     void nodesFollowTheClustersSettings() throws Exception {
         up("");
         cluster.await(
@@ -128,11 +150,23 @@ class TuneTest {
                 .orElseThrow()
                 .reconnect("a test");
         awaitProblems("kernel-drift node2");
+        cluster.belt("tune --nodes 3001 node1");
+        cluster.await(
+                "the next revision on node2", () -> revisionOf("node2") == stored().revision());
         assertThat(cluster.belt("tune --plan").out)
                 .contains("another program lowered net.core.somaxconn to 100");
         assertThat(cluster.belt("tune node2").out)
                 .contains("node2\tnet.core.somaxconn\t100\t32768\t32768\tset\n");
         awaitProblems();
+    }
+
+    private long revisionOf(String node) {
+        var question = new SessionClient.Question<>(cluster.node(node).id(), NodeQuery.kernel());
+        var answer = cluster.api().sessions().ask(List.of(question), Duration.ofSeconds(5)).get(0);
+        return answer != null
+                        && answer.outcome() instanceof Outcome.Done<KernelStatus>(_, var status)
+                ? status.revision()
+                : KernelStatus.NO_ORDER;
     }
 
     private void awaitProblems(String... expected) {
@@ -157,19 +191,26 @@ class TuneTest {
 
     private void followsTheFile() throws IOException {
         assertThat(up("")).doesNotContain("kernel settings");
-        assertThat(stored().policy().nodes()).isEqualTo(3000);
+        assertThat(stored().policy().nodes()).isEqualTo(3001);
 
-        String off = "kernel: {automatic: false, minimums: {net.core.somaxconn: 500}}\n";
-        assertThat(up(off)).contains("all nodes return to their original limits");
-        cluster.await(
-                "the file's settings",
-                () -> worker.get(BACKLOG).equals("500") && worker.get("fs.nr_open").equals("128"));
+        String off = "kernel: {automatic: false, minimums: {net.core.somaxconn: 40000}}\n";
+        Files.writeString(
+                cluster.folder().resolve("belt.yaml"),
+                FILE + off + "services: {web: {image: hello}}\n");
+        assertThat(cluster.belt("up --plan").out).containsSubsequence("automatic false", "web");
+        up(off);
+        cluster.await("the file's settings", () -> worker.get(BACKLOG).equals("40000"));
+        assertThat(worker.get("fs.nr_open")).as("the earlier profile").isEqualTo("1048576");
         long revision = stored().revision();
         up(off);
         assertThat(stored().revision()).isEqualTo(revision);
 
         up("");
-        cluster.await("the default settings", () -> worker.get(BACKLOG).equals("4096"));
+        cluster.await(
+                "the default settings",
+                () ->
+                        Stream.of(manager, worker, container)
+                                .allMatch(each -> each.get(BACKLOG).equals("32768")));
     }
 
     private void reachesNodesThatReturnOrAreUpgraded() {
@@ -187,17 +228,19 @@ class TuneTest {
                         cluster.node("node2").state() == NodeState.DOWN
                                 && !cluster.node("node3").description().knowsKernelSettings());
 
-        assertThat(cluster.belt(9, "tune --min net.core.somaxconn=9000").err)
+        assertThat(cluster.belt(9, "tune --min net.core.somaxconn=50000").err)
                 .contains("is down", "has an older beltd");
         assertThat(List.of(manager.get(BACKLOG), worker.get(BACKLOG), container.get(BACKLOG)))
-                .containsExactly("9000", "4096", "4096");
+                .containsExactly("50000", "32768", "32768");
 
         cluster.host("node2").switchOn();
         older.machine().features(NodeDescriber.ON_NETWORKS);
         older.restart();
         cluster.await(
                 "both nodes",
-                () -> worker.get(BACKLOG).equals("9000") && container.get(BACKLOG).equals("9000"));
+                () ->
+                        worker.get(BACKLOG).equals("50000")
+                                && container.get(BACKLOG).equals("50000"));
     }
 
     private void theLeaderRefusesInvalidSettings() {

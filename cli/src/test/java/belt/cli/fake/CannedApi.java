@@ -7,6 +7,9 @@ import belt.model.MinimumVersion;
 import belt.model.deploy.Report;
 import belt.model.drain.Drain;
 import belt.model.drain.DrainRequest;
+import belt.model.kernel.KernelOrder;
+import belt.model.kernel.KernelStatus;
+import belt.model.kernel.KernelValue;
 import belt.model.state.OperationRecord;
 import belt.pki.OperatorCa;
 import com.sun.net.httpserver.HttpExchange;
@@ -30,6 +33,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 
@@ -205,7 +209,7 @@ public final class CannedApi implements AutoCloseable {
                         ? ",\"ManagerStatus\":{\"Leader\":true,\"Reachability\":\"reachable\"}"
                         : "";
         return """
-        {"ID":"%s","Version":{"Index":3},"Spec":{"Role":"%s","Availability":"active","Labels":{"on":"%s"}},"Description":{"Hostname":"%s","BeltRoutes":true,"BeltVolumes":true,"TLSInfo":{"TrustRoot":"ROOT"}},
+        {"ID":"%s","Version":{"Index":3},"Spec":{"Role":"%s","Availability":"active","Labels":{"on":"%s"}},"Description":{"Hostname":"%s","BeltFeatures":["kernel-settings"],"BeltRoutes":true,"BeltVolumes":true,"TLSInfo":{"TrustRoot":"ROOT"}},
         "Status":{"State":"ready"}%s}\
         """
                 .formatted(id, role, name, name, manager);
@@ -385,7 +389,7 @@ public final class CannedApi implements AutoCloseable {
         if (path.startsWith("/belt/v1/mirror") || path.startsWith("/belt/v1/containers/")) {
             reply(exchange, 404, "{\"message\":\"page not found\"}");
         } else if (path.equals("/belt/v1/sessions/query")) {
-            reply(exchange, 200, "[]");
+            reply(exchange, 200, kernelPreviews(body));
         } else if (path.equals("/belt/v1/preview")) {
             reply(exchange, 200, "{}");
         } else if (!method.equals("GET")) {
@@ -434,6 +438,20 @@ public final class CannedApi implements AutoCloseable {
         } else {
             reply(exchange, 404, "{\"message\":\"no such thing: " + path + "\"}");
         }
+    }
+
+    /// The answers to relayed queries. Only those about kernels get one: each has a value that is too low.
+    private static String kernelPreviews(byte[] body) {
+        var low =
+                new KernelValue(
+                        "net.core.somaxconn", "128", "4096", KernelValue.State.DIFFERS, false, "");
+        String status = new KernelStatus(0, List.of(low), false, true, "").encode();
+        List<String> queries = new String(body, StandardCharsets.UTF_8).lines().toList();
+        return IntStream.range(0, queries.size())
+                .filter(index -> queries.get(index).contains(KernelOrder.STATUS))
+                .mapToObj(index ->
+                        "{\"Index\":%d,\"Status\":200,\"Body\":\"%s\"}".formatted(index, status))
+                .collect(Collectors.joining(",", "[", "]"));
     }
 
     /// The list of resources in which a requested drain has succeeded.

@@ -79,13 +79,6 @@ class DeadWorkerIT {
                                 .contains(DEAD + ": the node's API is not responding")
                                 .containsOnlyOnce("[doctor."));
         keepingTasks(
-                "tune",
-                () -> {
-                    skipsTheDeadWorker("tune -y --nodes 3000");
-                    assertThat(belt(0, "tune -y --nodes 3000 @all,!" + DEAD).err())
-                            .contains("nothing to do");
-                });
-        keepingTasks(
                 "manager upgrade",
                 () -> {
                     belt(0, "manager upgrade -y");
@@ -108,6 +101,13 @@ class DeadWorkerIT {
                     assertThat(upgraded()).isEqualTo(9);
                     assertThat(belt(0, "ssh @all,!" + DEAD + " -- ls -A /opt/belt").out())
                             .doesNotContain(".replaced");
+                });
+        keepingTasks(
+                "tune",
+                () -> {
+                    skipsTheDeadWorker("tune -y --nodes 3000");
+                    assertThat(belt(0, "tune -y --nodes 3000 @all,!" + DEAD).err())
+                            .contains("nothing to do");
                 });
         keepingTasks(
                 "rotate-keys",

@@ -46,7 +46,7 @@ final class Tune implements Command {
                             "--automatic",
                             "on|off",
                             text -> ValueType.Choice.of("on", "off").parse(text).equals("on"))
-                    .help("whether the profile follows the numbers of nodes and tasks");
+                    .help("whether the profile grows with the numbers of nodes and tasks");
     private final Opt<Boolean> revert =
             Opt.flag("--revert")
                     .help("restore the original kernel parameters, and stop tuning these nodes");
@@ -130,7 +130,8 @@ final class Tune implements Command {
                 call.has(revert) ? null : call.find(nodes).orElse(null),
                 minimums,
                 call.get(unset),
-                call.has(revert));
+                call.has(revert),
+                !call.arguments().isEmpty());
     }
 
     private static void warn(Call call, TunePlan plan) {
@@ -143,6 +144,13 @@ final class Tune implements Command {
             call.out()
                     .warn(
                             "the cluster file has the key kernel, so the next belt up undoes this change");
+        }
+        List<String> reverted = plan.leftReverted();
+        if (!reverted.isEmpty()) {
+            call.out()
+                    .warn(
+                            "the settings do not apply to reverted nodes: "
+                                    + NameRanges.summarize(reverted));
         }
         plan.request()
                 .minimums()
@@ -172,9 +180,7 @@ final class Tune implements Command {
 
     private static String question(TunePlan plan) {
         if (plan.changesPolicy()) {
-            return plan.policy().hasProfile()
-                    ? "Change the kernel settings of all nodes?"
-                    : "Switch the profile off, and restore the original limits of all nodes?";
+            return "Change the kernel settings of all nodes?";
         }
         return (plan.request().revert()
                         ? "Restore the original kernel parameters of "
@@ -191,7 +197,8 @@ final class Tune implements Command {
                     "node", node, Phrase.of("tune.unknown", "unknown: it cannot be read"));
         }
         if (!status.isPending()) {
-            return PlannedChange.keep("node", node, back ? "was not tuned" : "is tuned");
+            String state = status.marked() ? "stays reverted" : "is tuned";
+            return PlannedChange.keep("node", node, back ? "was not tuned" : state);
         }
         var lines = new ArrayList<Phrase>();
         for (KernelValue value : status.values()) {

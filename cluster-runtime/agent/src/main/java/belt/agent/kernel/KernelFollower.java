@@ -121,7 +121,7 @@ public final class KernelFollower implements AutoCloseable {
         boolean revised = current.revision() != outcome.revision();
         KernelStatus status;
         try {
-            status = tuner.orElseThrow().apply(current, revised);
+            status = tuner.orElseThrow().apply(current, revised && current.acknowledged());
         } catch (IOException e) {
             status = failure(current, e);
         }

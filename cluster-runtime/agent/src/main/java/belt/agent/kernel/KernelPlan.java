@@ -2,6 +2,7 @@ package belt.agent.kernel;
 
 import java.math.BigInteger;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -33,8 +34,10 @@ record KernelPlan(
         present.forEach((key, now) -> {
             BigInteger value = now;
             if (now.equals(previous.values().get(key))) {
-                // Belt's file also repeats higher values, which are the owner's.
-                if (earlier.containsKey(key) && now.compareTo(earlier.get(key)) <= 0) {
+                boolean sameRounding =
+                        now.equals(previous.rounded().get(key))
+                                && Objects.equals(earlier.get(key), wanted.get(key));
+                if (previous.accountsFor(key, now) && !sameRounding) {
                     value = originals.getOrDefault(key, now).min(now);
                 }
                 // At boot, belt's file has overridden those that sort before it.
@@ -47,8 +50,12 @@ record KernelPlan(
 
     /// The file that gives a kernel these values again at boot, without overriding a sufficient value of the owner's.
     ///
+    /// @param rounded what the kernel has made of minimums, now or earlier
     /// @param changeable whether the machine may set a key
-    DropIn dropIn(Map<String, BigInteger> reached, Predicate<String> changeable) {
+    DropIn dropIn(
+            Map<String, BigInteger> reached,
+            Map<String, BigInteger> rounded,
+            Predicate<String> changeable) {
         var values = new TreeMap<String, BigInteger>();
         next.wanted()
                 .forEach((key, minimum) -> {
@@ -63,12 +70,23 @@ record KernelPlan(
                         values.put(key, value);
                     }
                 });
-        return next.withValues(values);
+        var current = new TreeMap<>(rounded);
+        current.entrySet().retainAll(values.entrySet());
+        return new DropIn(next.neighbours(), next.minimums(), values, current);
     }
 
-    /// Whether a setting's original value is still needed. It is not once belt has restored it, or the owner has set a higher one.
-    boolean keepsOriginal(String key, Map<String, BigInteger> reached) {
-        BigInteger minimum = next.wanted().get(key);
-        return minimum != null && reached.getOrDefault(key, minimum).compareTo(minimum) <= 0;
+    /// What the uninstallation has to restore. An original value is dropped once belt has restored it, or the owner has set a higher one
+    /// than belt's. It is raised to what the owner has configured since.
+    ///
+    /// @param file belt's file after the changes
+    Map<String, BigInteger> toRestore(
+            Map<String, BigInteger> recorded, Map<String, BigInteger> reached, DropIn file) {
+        var kept = new TreeMap<String, BigInteger>();
+        recorded.forEach((key, original) -> {
+            if (file.accountsFor(key, reached.getOrDefault(key, BigInteger.ZERO))) {
+                kept.put(key, original.max(configured.getOrDefault(key, original)));
+            }
+        });
+        return kept;
     }
 }

@@ -1,5 +1,6 @@
 package belt.agent.kernel;
 
+import belt.core.kernel.KernelProfile;
 import belt.model.kernel.KernelOrder;
 import belt.model.kernel.KernelStatus;
 import belt.model.kernel.KernelValue;
@@ -48,7 +49,7 @@ final class KernelTuner {
         return pass(order).preview();
     }
 
-    /// @param acknowledged whether an admin has asked for this pass, which ends the reports of drift
+    /// @param acknowledged whether an admin has just seen the drift, which ends its reports
     synchronized KernelStatus apply(KernelOrder order, boolean acknowledged) throws IOException {
         return pass(order).apply(acknowledged);
     }
@@ -73,10 +74,10 @@ final class KernelTuner {
                     case REVERTED -> true;
                 };
         Optional<DropIn> stored = files.findDropIn();
-        // The profile never shrinks: an admin may have prepared the machine for growth.
+        // Only a revert shrinks the profile: the machine may need it, or be prepared for growth.
         long earlier = stored.orElse(DropIn.EMPTY).neighbours();
         long size =
-                order.findProfile().map(each -> Math.max(each.neighbours(), earlier)).orElse(0L);
+                Math.max(earlier, order.findProfile().map(KernelProfile::neighbours).orElse(0L));
         var minimums = new TreeMap<String, BigInteger>();
         order.policy()
                 .minimums()
@@ -85,7 +86,7 @@ final class KernelTuner {
                 order.revision(),
                 reverted,
                 stored,
-                reverted ? DropIn.EMPTY : new DropIn(size, minimums, Map.of()));
+                reverted ? DropIn.EMPTY : new DropIn(size, minimums, Map.of(), Map.of()));
     }
 
     /// One comparison of the machine with an order.
@@ -97,6 +98,7 @@ final class KernelTuner {
         private final Map<String, BigInteger> wanted;
         private final Map<String, BigInteger> values = new TreeMap<>();
         private final Map<String, BigInteger> targets;
+        private final Map<String, BigInteger> rounded;
 
         Pass(long revision, boolean reverted, Optional<DropIn> stored, DropIn next)
                 throws IOException {
@@ -110,6 +112,7 @@ final class KernelTuner {
                             files.originals(),
                             files.configured());
             this.wanted = next.wanted();
+            this.rounded = new TreeMap<>(plan.previous().rounded());
             plan.keys().forEach(this::read);
             this.targets = plan.targets(values);
         }
@@ -144,9 +147,8 @@ final class KernelTuner {
             } else if (!file.equals(stored)) {
                 files.write(file.get());
             }
-            var originals = new TreeMap<>(files.originals());
-            originals.keySet().removeIf(key -> !plan.keepsOriginal(key, values));
-            files.recordOriginals(originals);
+            files.recordOriginals(
+                    plan.toRestore(files.originals(), values, file.orElse(DropIn.EMPTY)));
             files.mark(reverted);
             return status(false);
         }
@@ -179,10 +181,18 @@ final class KernelTuner {
             BigInteger before = values.get(key);
             kernel.trySet(key, target);
             read(key);
-            if (!Objects.equals(before, values.get(key)) && isAtLeast(key, target)) {
-                LOG.info("changed {} from {} to {}", key, before, values.get(key));
-                targets.put(key, values.get(key)); // the kernel may round up
+            BigInteger after = values.get(key);
+            boolean isMinimum = target.equals(wanted.get(key));
+            // The kernel may round up, even to the value that it had.
+            if (after != null
+                    && after.compareTo(target) >= 0
+                    && (isMinimum || !after.equals(before))) {
+                LOG.info("changed {} from {} to {}", key, before, after);
+                targets.put(key, after);
                 refused.remove(key);
+                if (isMinimum && !after.equals(target)) {
+                    rounded.put(key, after);
+                }
             } else if (!target.equals(refused.put(key, target))) {
                 LOG.warn("the kernel refuses {} = {} and keeps {}", key, target, values.get(key));
             }
@@ -196,7 +206,7 @@ final class KernelTuner {
         private Optional<DropIn> fileFor(Map<String, BigInteger> reached) {
             return reverted
                     ? Optional.empty()
-                    : Optional.of(plan.dropIn(reached, kernel::mayChange));
+                    : Optional.of(plan.dropIn(reached, rounded, kernel::mayChange));
         }
 
         private Map<String, Drift> newDrifts() {

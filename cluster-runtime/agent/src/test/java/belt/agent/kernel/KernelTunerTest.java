@@ -27,6 +27,7 @@ class KernelTunerTest {
     private static final String BACKLOG = "net.core.somaxconn";
     private static final String NEIGHBOURS = "net.ipv4.neigh.default.gc_thresh3";
     private static final String MAPS = "vm.max_map_count";
+    private static final String PIPE = "fs.pipe-max-size";
     private static final String ORIGINALS = "etc/belt/sysctl.before";
     private static final long LARGEST = Integer.MAX_VALUE;
 
@@ -50,13 +51,14 @@ class KernelTunerTest {
                                 throw new BeltException.OperationFailed(
                                         LinuxProblem.SYSCTL, "invalid argument");
                             }
-                            kernel.set(key, value);
+                            long powerOfTwo = Long.highestOneBit(2 * Long.parseLong(value) - 1);
+                            kernel.set(key, key.equals(PIPE) ? powerOfTwo : value);
                         });
         tuner = new KernelTuner(running, new KernelFiles(root), () -> now);
     }
 
     private static KernelOrder order(KernelPolicy policy, int nodes, Mode mode) {
-        return new KernelOrder(1, policy, KernelProfile.of(nodes, 0), mode);
+        return new KernelOrder(1, policy, KernelProfile.of(nodes, 0), mode, false);
     }
 
     private KernelStatus follow(int nodes) throws IOException {
@@ -148,21 +150,40 @@ class KernelTunerTest {
     }
 
     @Test
-    void withoutAProfileTheOriginalLimitsReturnAndAreLeftAlone() throws IOException {
-        follow(3);
-        KernelOrder off = order(new KernelPolicy(false, 0, Map.of()), 3000, Mode.AS_MARKED);
-        tuner.apply(off, false);
-        assertThat(kernel.get(BACKLOG)).isEqualTo("128");
-        kernel.set(BACKLOG, 7);
+    void withoutTheAutomaticProfileTheLimitsStayAsTheyAre() throws IOException {
+        follow(50);
 
-        assertThat(tuner.apply(off, false).values()).isEmpty();
-        assertThat(kernel.get(BACKLOG)).isEqualTo("7");
-        assertThat(kernel.read(DROP_IN))
-                .as("keeps a repair from tuning")
-                .startsWith("# Written by belt;");
-
-        tuner.apply(order(new KernelPolicy(false, 50, Map.of()), 3000, Mode.AS_MARKED), false);
+        tuner.apply(order(new KernelPolicy(false, 0, Map.of()), 3000, Mode.AS_MARKED), false);
         assertThat(kernel.get(NEIGHBOURS)).isEqualTo("16384");
+
+        tuner.apply(order(new KernelPolicy(false, 100, Map.of()), 3000, Mode.AS_MARKED), false);
+        assertThat(kernel.get(NEIGHBOURS)).isEqualTo("32768");
+    }
+
+    @Test
+    void theUninstallationRestoresWhatTheOwnerHasConfiguredSince() throws IOException {
+        follow(3);
+        kernel.write("etc/sysctl.d/50-own.conf", BACKLOG + " = 2000\n" + NEIGHBOURS + " = 5\n");
+
+        follow(3);
+
+        assertThat(kernel.read(ORIGINALS)).contains(BACKLOG + "=2000\n", NEIGHBOURS + "=128\n");
+    }
+
+    @Test
+    void aValueThatTheKernelRoundsUpIsStillRestored() throws IOException {
+        kernel.set(PIPE, 4096);
+        for (long minimum : List.of(100_000L, 100_000L, 120_000L, 70_000L)) {
+            var policy = new KernelPolicy(true, 0, Map.of(PIPE, minimum));
+            assertThat(follow(policy.minimums()).troubles()).isEmpty();
+            assertThat(kernel.get(PIPE)).isEqualTo("131072");
+            restart();
+            assertThat(tuner.preview(order(policy, 3, Mode.TUNED)).isPending()).isFalse();
+        }
+
+        follow(Map.of());
+
+        assertThat(kernel.get(PIPE)).isEqualTo("4096");
     }
 
     @Test

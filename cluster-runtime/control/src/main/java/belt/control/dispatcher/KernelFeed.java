@@ -26,12 +26,16 @@ final class KernelFeed {
 
     static final Duration PAUSE = Duration.ofMillis(200);
 
+    /// Beyond this, only running tasks count. The profile never shrinks, so a mistyped number of replicas must not raise it.
+    static final int PLAUSIBLE_TASKS_PER_NODE = 250;
+
     private final Store store;
     private final Set<Session> followers = new HashSet<>();
     private final SequencedSet<Session> due = new LinkedHashSet<>();
     private @Nullable StoredResource stored;
     private KernelSettings settings = KernelSettings.DEFAULT;
     private Map<NodeId, KernelOrder.Mode> modes = Map.of();
+    private Set<NodeId> acknowledged = Set.of();
     private KernelProfile automatic = KernelProfile.of(0, 0);
     private long nextBatchNanos;
 
@@ -70,7 +74,9 @@ final class KernelFeed {
         for (TaskState state : TaskState.values()) {
             tasks += state.terminal() ? 0 : view.count(state);
         }
-        var needed = KernelProfile.of(view.nodes().size(), tasks);
+        long nodes = view.nodes().size();
+        long expected = Math.min(tasks, nodes * PLAUSIBLE_TASKS_PER_NODE);
+        var needed = KernelProfile.of(nodes, Math.max(expected, view.count(TaskState.RUNNING)));
         StoredResource current =
                 view.resource(KernelSettings.KIND, KernelSettings.NAME).orElse(null);
         boolean grown = needed.neighbours() > automatic.neighbours();
@@ -83,15 +89,21 @@ final class KernelFeed {
             settings =
                     current == null ? KernelSettings.DEFAULT : KernelSettings.KIND.decode(current);
             modes = settings.modes();
+            acknowledged = Set.copyOf(settings.acknowledged());
         }
         return (grown || edited) && due.addAll(followers);
     }
 
     private void send(Session session) {
-        KernelOrder.Mode mode =
-                modes.getOrDefault(session.link.nodeId(), KernelOrder.Mode.AS_MARKED);
+        NodeId node = session.link.nodeId();
+        KernelOrder.Mode mode = modes.getOrDefault(node, KernelOrder.Mode.AS_MARKED);
         session.link.send(
                 new KernelMessage.Tune(
-                        new KernelOrder(settings.revision(), settings.policy(), automatic, mode)));
+                        new KernelOrder(
+                                settings.revision(),
+                                settings.policy(),
+                                automatic,
+                                mode,
+                                acknowledged.contains(node))));
     }
 }

@@ -68,8 +68,9 @@ class KernelFeedTest {
 
     @Test
     void theProfileGrowsWithTasksThatStillWaitAndDoesNotShrink() {
-        NodeId node = connect("node1").link.nodeId();
-        cluster.availability(node, Availability.PAUSE);
+        for (int number = 0; number < 20; number++) {
+            cluster.availability(connect("node" + number).link.nodeId(), Availability.PAUSE);
+        }
         cluster.lead();
         ServiceId service = cluster.create(Specs.replicated("web", 4200));
         cluster.settle();
@@ -77,9 +78,19 @@ class KernelFeedTest {
 
         assertThat(publish(KernelFeed.PAUSE))
                 .extracting(KernelOrder::automatic)
-                .containsExactly(new KernelProfile(16_384));
+                .containsOnly(new KernelProfile(16_384));
         cluster.remove(service);
         cluster.settle();
+        assertThat(publish(KernelFeed.PAUSE)).isEmpty();
+    }
+
+    @Test
+    void moreTasksThanTheNodesCanRunDoNotRaiseTheProfile() {
+        cluster.availability(connect("node1").link.nodeId(), Availability.PAUSE);
+        cluster.lead();
+        cluster.create(Specs.replicated("web", 4200));
+        cluster.settle();
+
         assertThat(publish(KernelFeed.PAUSE)).isEmpty();
     }
 
@@ -117,6 +128,10 @@ class KernelFeedTest {
                 .containsEntry(
                         id,
                         new KernelOrder(
-                                1, policy, new KernelProfile(8192), KernelOrder.Mode.REVERTED));
+                                1,
+                                policy,
+                                new KernelProfile(8192),
+                                KernelOrder.Mode.REVERTED,
+                                false));
     }
 }

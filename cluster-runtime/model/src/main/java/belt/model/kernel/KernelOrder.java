@@ -10,7 +10,13 @@ import java.util.Optional;
 ///
 /// @param revision of the {@link KernelSettings}
 /// @param automatic the profile for the cluster's present size, whether or not the policy uses it
-public record KernelOrder(long revision, KernelPolicy policy, KernelProfile automatic, Mode mode) {
+/// @param acknowledged whether the admin who stored this revision has seen the node's drift
+public record KernelOrder(
+        long revision,
+        KernelPolicy policy,
+        KernelProfile automatic,
+        Mode mode,
+        boolean acknowledged) {
     /// The relayed query for the {@link KernelStatus} after the latest revision.
     public static final String STATUS = "/belt/v1/kernel";
 
@@ -54,7 +60,7 @@ public record KernelOrder(long revision, KernelPolicy policy, KernelProfile auto
                             .decode(
                                     Base64.getUrlDecoder()
                                             .decode(target.substring(PREVIEW.length())));
-            return new KernelOrder(revision, preview.policy(), automatic, preview.mode());
+            return new KernelOrder(revision, preview.policy(), automatic, preview.mode(), false);
         } catch (IllegalArgumentException e) {
             throw new MalformedException("the preview is not valid Base64", e);
         }

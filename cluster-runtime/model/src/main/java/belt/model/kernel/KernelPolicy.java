@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 
 /// The kernel limits that an admin wants on all nodes.
 ///
-/// @param automatic whether the profile follows the numbers of nodes and tasks
+/// @param automatic whether the profile grows with the numbers of nodes and tasks; if not, each node keeps the one that it has
 /// @param nodes the profile is at least that for this many nodes; 0 for no floor
 /// @param minimums the lowest values of single settings, by sysctl key
 public record KernelPolicy(boolean automatic, int nodes, Map<String, Long> minimums) {
@@ -59,10 +59,5 @@ public record KernelPolicy(boolean automatic, int nodes, Map<String, Long> minim
         } catch (IllegalArgumentException e) {
             return Optional.of(String.valueOf(e.getMessage()));
         }
-    }
-
-    /// Without a profile, nodes return to their original limits.
-    public boolean hasProfile() {
-        return automatic || nodes > 0;
     }
 }

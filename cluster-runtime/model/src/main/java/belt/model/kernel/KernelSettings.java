@@ -15,12 +15,14 @@ import org.jspecify.annotations.Nullable;
 /// @param fromFile whether the cluster file has set the policy, which then ends when the file loses its key
 /// @param reverted the nodes that keep their original values
 /// @param resumed the nodes that are tuned again after a revert
+/// @param acknowledged the nodes whose drift was shown to the admin who stored this revision
 public record KernelSettings(
         long revision,
         KernelPolicy policy,
         boolean fromFile,
         List<NodeId> reverted,
-        List<NodeId> resumed) {
+        List<NodeId> resumed,
+        List<NodeId> acknowledged) {
     public static final ResourceType<KernelSettings> KIND =
             new ResourceType<>(
                     "kernel-settings",
@@ -31,16 +33,21 @@ public record KernelSettings(
     public static final String NAME = "kernel";
 
     public static final KernelSettings DEFAULT =
-            new KernelSettings(0, KernelPolicy.DEFAULT, false, List.of(), List.of());
+            new KernelSettings(0, KernelPolicy.DEFAULT, false, List.of(), List.of(), List.of());
 
     public KernelSettings {
         reverted = List.copyOf(reverted);
         resumed = List.copyOf(resumed);
+        acknowledged = List.copyOf(acknowledged);
     }
 
     /// The next revision.
     public KernelSettings with(KernelPolicy next, boolean ofFile) {
-        return new KernelSettings(revision + 1, next, ofFile, reverted, resumed);
+        return new KernelSettings(revision + 1, next, ofFile, reverted, resumed, List.of());
+    }
+
+    public KernelSettings acknowledging(List<NodeId> nodes) {
+        return new KernelSettings(revision, policy, fromFile, reverted, resumed, nodes);
     }
 
     /// Whether these settings already are what a cluster file asks for. A file without the key leaves the policy of `belt tune` alone.
@@ -62,7 +69,8 @@ public record KernelSettings(
                 policy,
                 fromFile,
                 select(modes, KernelOrder.Mode.REVERTED),
-                select(modes, KernelOrder.Mode.TUNED));
+                select(modes, KernelOrder.Mode.TUNED),
+                acknowledged);
     }
 
     private static List<NodeId> select(Map<NodeId, KernelOrder.Mode> modes, KernelOrder.Mode mode) {

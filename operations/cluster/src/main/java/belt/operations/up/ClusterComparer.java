@@ -45,7 +45,14 @@ public record ClusterComparer(
             every.add(new UpStep.ConfigureProxy(file.proxy()));
         }
         if (whole && !kernelSettings(all).matchesFile(file.kernel().orElse(null))) {
+            // A service may not start without its minimums.
+            int beforeServices =
+                    (int)
+                            every.stream()
+                                    .takeWhile(step -> !(step instanceof UpStep.Deploy))
+                                    .count();
             every.add(
+                    beforeServices,
                     new UpStep.ConfigureKernels(
                             file.kernel().orElse(KernelPolicy.DEFAULT), file.kernel().isPresent()));
         }

@@ -41,9 +41,13 @@ public record UpRunner(
 
     private void apply(Comparison plan) throws InterruptedException {
         if (plan.stacksFirst()) {
-            // Wildcard routes need the settings. Repeating the step later is harmless.
+            // Wildcard routes and tasks need these settings. Repeating the steps later is harmless.
             execute(
-                    plan.steps().stream().filter(UpStep.ConfigureDns.class::isInstance).toList(),
+                    plan.steps().stream()
+                            .filter(step ->
+                                    step instanceof UpStep.ConfigureDns
+                                            || step instanceof UpStep.ConfigureKernels)
+                            .toList(),
                     targets.apply(Progress.NONE));
             deployStacks(plan, List.of());
         }

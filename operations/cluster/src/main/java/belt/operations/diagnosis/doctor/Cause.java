@@ -88,8 +88,14 @@ public enum Cause implements ProblemCode {
             "tunnel-refused",
             "the kernel cannot create a VXLAN device",
             "belt logs --unit beltd NODE"),
-    CONNECTIONS_FULL("connections-full", "the connection tracking table is full", "belt tune NODE"),
-    NEIGHBOURS_FULL("neighbours-full", "the neighbor table is full", "belt tune NODE"),
+    CONNECTIONS_FULL(
+            "connections-full",
+            "the connection tracking table is full",
+            "belt tune --min net.netfilter.nf_conntrack_max=LIMIT"),
+    NEIGHBOURS_FULL(
+            "neighbours-full",
+            "the neighbor table is full",
+            "belt tune --min net.ipv4.neigh.default.gc_thresh3=LIMIT"),
     CHECKSUMS_WRONG(
             "checksums-wrong",
             "a network card corrupts tunneled packets",

@@ -120,11 +120,17 @@ final class NodeCauses {
     private static Optional<Finding> full(Cause cause, ExaminedNode node, Usage usage) {
         return usage.limit() > 0 && usage.entries() >= usage.limit() * FULL
                 ? Optional.of(
-                        Finding.of(
+                        new Finding(
                                 cause,
                                 List.of(node.name()),
-                                "%s uses %d of %d entries"
-                                        .formatted(node.name(), usage.entries(), usage.limit())))
+                                List.of(
+                                        "%s uses %d of %d entries"
+                                                .formatted(
+                                                        node.name(),
+                                                        usage.entries(),
+                                                        usage.limit())),
+                                cause.command()
+                                        .replace("LIMIT", Long.toString(2L * usage.limit()))))
                 : Optional.empty();
     }
 

@@ -7,9 +7,11 @@ import belt.model.kernel.KernelOrder;
 import belt.model.kernel.KernelPolicy;
 import belt.model.kernel.KernelSettings;
 import belt.model.kernel.KernelStatus;
+import belt.model.kernel.KernelValue;
 import belt.operations.workspace.cluster.OutcomeSummary;
 import belt.operations.workspace.plan.Phrase;
 import belt.operations.workspace.plan.PlannedChange;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -33,6 +35,17 @@ public record TunePlan(
         return !policy().equals(stored.policy());
     }
 
+    /// The selected nodes that the settings do not reach because of an earlier revert.
+    public List<String> leftReverted() {
+        return previews.stream()
+                .filter(each ->
+                        request.mode() == KernelOrder.Mode.AS_MARKED
+                                && each instanceof Outcome.Done<KernelStatus>(_, var status)
+                                && status.marked())
+                .map(Outcome::node)
+                .toList();
+    }
+
     /// Whether anything has to be stored.
     public boolean changes() {
         return changesPolicy()
@@ -43,19 +56,29 @@ public record TunePlan(
     /// The next revision of the settings, which another admin may have changed since the plan was made.
     KernelSettings applyTo(KernelSettings current) {
         Map<NodeId, KernelOrder.Mode> modes = retained(current);
+        KernelOrder.Mode mode = request.mode();
+        var drifted = new ArrayList<NodeId>();
         for (Outcome<KernelStatus> preview : previews) {
             NodeSummary node = nodes.get(preview.node());
-            if (node != null) {
-                var id = new NodeId(node.id());
-                boolean marked =
-                        preview instanceof Outcome.Done<KernelStatus>(_, var status)
-                                && status.marked();
-                if (request.revert() || marked || modes.containsKey(id)) {
-                    modes.put(id, request.mode());
+            if (node == null) {
+                continue;
+            }
+            var id = new NodeId(node.id());
+            boolean marked = false;
+            if (preview instanceof Outcome.Done<KernelStatus>(_, var status)) {
+                marked = status.marked();
+                if (status.values().stream().anyMatch(KernelValue::hasDrifted)) {
+                    drifted.add(id);
                 }
             }
+            if (mode != KernelOrder.Mode.AS_MARKED
+                    && (request.revert() || marked || modes.containsKey(id))) {
+                modes.put(id, mode);
+            }
         }
-        return current.with(request.applyTo(current.policy()), current.fromFile()).withModes(modes);
+        return current.with(request.applyTo(current.policy()), current.fromFile())
+                .withModes(modes)
+                .acknowledging(drifted);
     }
 
     private Map<NodeId, KernelOrder.Mode> retained(KernelSettings settings) {
@@ -71,19 +94,13 @@ public record TunePlan(
                         .map(each -> each.getKey() + "=" + each.getValue())
                         .toList();
         return PlannedChange.update(
-                        "kernel",
-                        "settings",
-                        Phrase.of(
-                                "kernel.settings",
-                                "automatic {0}, nodes {1}, minimums [{2}]",
-                                policy.automatic(),
-                                policy.nodes(),
-                                minimums))
-                .with(
-                        policy.hasProfile()
-                                ? List.of()
-                                : List.of(
-                                        Phrase.note(
-                                                "without a profile, all nodes return to their original limits")));
+                "kernel",
+                "settings",
+                Phrase.of(
+                        "kernel.settings",
+                        "automatic {0}, nodes {1}, minimums [{2}]",
+                        policy.automatic(),
+                        policy.nodes(),
+                        minimums));
     }
 }

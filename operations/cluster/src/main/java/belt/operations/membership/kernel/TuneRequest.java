@@ -16,12 +16,14 @@ import org.jspecify.annotations.Nullable;
 /// @param nodes the new floor; null to keep it
 /// @param unset the keys whose minimums are removed
 /// @param revert whether the selected nodes get their original values
+/// @param named whether a selector names the nodes
 public record TuneRequest(
         @Nullable Boolean automatic,
         @Nullable Integer nodes,
         Map<String, Long> minimums,
         List<String> unset,
-        boolean revert) {
+        boolean revert,
+        boolean named) {
     public TuneRequest {
         minimums = Map.copyOf(minimums);
         unset = List.copyOf(unset);
@@ -45,7 +47,12 @@ public record TuneRequest(
         return next;
     }
 
+    /// A change of the cluster's settings leaves reverted nodes alone, unless it names them.
     KernelOrder.Mode mode() {
-        return revert ? KernelOrder.Mode.REVERTED : KernelOrder.Mode.TUNED;
+        if (revert) {
+            return KernelOrder.Mode.REVERTED;
+        }
+        boolean bare = automatic == null && nodes == null && minimums.isEmpty() && unset.isEmpty();
+        return named || bare ? KernelOrder.Mode.TUNED : KernelOrder.Mode.AS_MARKED;
     }
 }
