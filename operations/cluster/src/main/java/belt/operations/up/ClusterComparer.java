@@ -45,6 +45,10 @@ public record ClusterComparer(
             every.add(new UpStep.ConfigureProxy(file.proxy()));
         }
         if (whole && !kernelSettings(all).matchesFile(file.kernel().orElse(null))) {
+            if (!all.nodes().isEmpty()) {
+                KernelTuning.requireUpgradedManagers(
+                        apis.machineNodes(apis.recentManager().nodes().list()));
+            }
             // A service may not start without its minimums.
             int beforeServices =
                     (int)

@@ -119,7 +119,8 @@ public final class KernelTuning {
                 .toList();
     }
 
-    private static void requireUpgradedManagers(MachineNodes nodes) {
+    /// @throws BeltException.Refused if a manager could not distribute the settings
+    public static void requireUpgradedManagers(MachineNodes nodes) {
         List<String> older =
                 nodes.all().stream()
                         .filter(node -> node.manager() && !node.description().knowsKernelSettings())
