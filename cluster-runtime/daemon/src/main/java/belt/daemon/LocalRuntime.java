@@ -39,6 +39,8 @@ import belt.daemon.config.OwnAddresses;
 import belt.daemon.config.PublicIpv6;
 import belt.daemon.join.JoinHostKey;
 import belt.daemon.membership.ClusterNode;
+import belt.daemon.trust.LocalSshAccess;
+import belt.daemon.trust.SshAccess;
 import belt.engine.ContainerTrial;
 import belt.engine.DockerEngine;
 import belt.http.swarm.adoption.AdoptionApi;
@@ -538,6 +540,16 @@ final class LocalRuntime implements NodeHost {
         return forwarder.ceded().stream()
                 .map(use -> new TakenPort(use.port(), use.protocol()))
                 .toList();
+    }
+
+    @Override
+    public Optional<Path> kernelRoot() {
+        return addresses.config().isInstalled() ? Optional.of(Path.of("/")) : Optional.empty();
+    }
+
+    @Override
+    public SshAccess ssh() {
+        return addresses.config().isInstalled() ? new LocalSshAccess() : SshAccess.NONE;
     }
 
     @Override

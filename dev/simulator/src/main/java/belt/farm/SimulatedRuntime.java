@@ -10,6 +10,7 @@ import belt.daemon.TlsFacts;
 import belt.daemon.config.OwnAddresses;
 import belt.daemon.join.JoinHostKey;
 import belt.daemon.membership.NodeRuntime;
+import belt.daemon.trust.SshAccess;
 import belt.model.DiskOrder;
 import belt.model.EngineDescription;
 import belt.model.NodeDescription;
@@ -19,6 +20,7 @@ import belt.model.Platform;
 import belt.model.Resources;
 import belt.model.VolumeIdentity;
 import belt.simulator.InstantExecutor;
+import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
@@ -30,13 +32,13 @@ import java.util.stream.Collectors;
 
 /// A host with an empty disk, on which every task starts at once and every network is accepted.
 record SimulatedRuntime(
-        OwnAddresses addresses, String version, TlsFacts tls, NodeConditions conditions)
+        OwnAddresses addresses, String version, TlsFacts tls, Path root, NodeConditions conditions)
         implements NodeRuntime, LocalVolumes {
     static final String ENGINE_VERSION = "20.10.24";
     static final int MTU = 1500;
 
-    SimulatedRuntime(OwnAddresses addresses, String version, TlsFacts tls) {
-        this(addresses, version, tls, new NodeConditions(Clock.systemUTC()));
+    SimulatedRuntime(OwnAddresses addresses, String version, TlsFacts tls, Path root) {
+        this(addresses, version, tls, root, new NodeConditions(Clock.systemUTC()));
     }
 
     @Override
@@ -87,6 +89,16 @@ record SimulatedRuntime(
 
     @Override
     public void leaveNetworks() {}
+
+    @Override
+    public SshAccess ssh() {
+        return new SimulatedSshAccess(new MachineDisk(root));
+    }
+
+    @Override
+    public Optional<Path> kernelRoot() {
+        return Optional.of(root);
+    }
 
     @Override
     public Consumer<NetworkMessage.IngressTable> forwarder() {

@@ -3,6 +3,7 @@ package belt.daemon.config;
 import belt.model.Location;
 import belt.model.Node;
 import belt.model.placement.Candidate;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -161,6 +162,13 @@ public record DaemonConfig(
                 logLevel,
                 location,
                 new BuiltIn(other, builtIn.logDir(), builtIn.timers(), builtIn.candidates()));
+    }
+
+    /// Whether this is the daemon that belt has installed on the machine. Any other must not change the machine's kernel limits or SSH keys.
+    public boolean isInstalled() {
+        return stateDir.equals(Path.of("/var/lib/belt"))
+                && tlsDir.startsWith("/etc/belt")
+                && Files.exists(Path.of("/etc/belt/beltd.yaml"));
     }
 
     public Timers timers() {

@@ -11,12 +11,14 @@ import belt.agent.usage.TaskMeter;
 import belt.agent.volume.EngineVolumes;
 import belt.agent.volume.LocalVolumes;
 import belt.api.NetworkMessage;
+import belt.daemon.trust.SshAccess;
 import belt.http.swarm.adoption.AdoptionApi;
 import belt.model.NodeDescription;
 import belt.model.NodeId;
 import belt.model.Platform;
 import belt.model.health.TakenPort;
 import java.net.InetSocketAddress;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -97,6 +99,15 @@ public interface NodeRuntime {
 
     /// Blocks or allows the outbound connections of all tasks. Returns when that is in force.
     default void isolateTasks(boolean isolated) {}
+
+    /// The directory whose `proc` and `etc` get the cluster's kernel settings; empty if the node must leave them alone.
+    default Optional<Path> kernelRoot() {
+        return Optional.empty();
+    }
+
+    default SshAccess ssh() {
+        return SshAccess.NONE;
+    }
 
     /// The published ports that the node leaves to other programs.
     default List<TakenPort> takenPorts() {

@@ -16,6 +16,7 @@ import belt.daemon.config.BuildVersion;
 import belt.daemon.config.OwnAddresses;
 import belt.daemon.join.JoinHostKey;
 import belt.daemon.membership.ClusterNode;
+import belt.daemon.trust.SshAccess;
 import belt.engine.DockerEngine;
 import belt.http.swarm.adoption.AdoptionApi;
 import belt.http.swarm.network.ClusterNetworks;
@@ -74,6 +75,8 @@ public final class FakeMachine {
     private volatile String hardwareId = "";
     private volatile CompletableFuture<Void> greetings = CompletableFuture.completedFuture(null);
     private volatile boolean keepsImages;
+    private volatile SshAccess ssh = SshAccess.NONE;
+    private volatile Optional<Path> kernelRoot = Optional.empty();
     private volatile Optional<MachineMeter> machineMeter = Optional.empty();
     private volatile Optional<Opened> opened = Optional.empty();
     private volatile Optional<AdoptionApi.Adoptions> adoptions = Optional.empty();
@@ -197,6 +200,18 @@ public final class FakeMachine {
 
     public FakeMachine adopting(AdoptionApi.Adoptions node) {
         adoptions = Optional.of(node);
+        return this;
+    }
+
+    /// Takes effect at the daemon's next start.
+    public FakeMachine ssh(SshAccess keys) {
+        ssh = keys;
+        return this;
+    }
+
+    /// Lets the daemon tune the kernel in this directory, from its next start.
+    public FakeMachine kernelIn(Path root) {
+        kernelRoot = Optional.of(root);
         return this;
     }
 
@@ -355,6 +370,16 @@ public final class FakeMachine {
         @Override
         public Optional<AdoptionApi.Adoptions> adoptions() {
             return adoptions;
+        }
+
+        @Override
+        public Optional<Path> kernelRoot() {
+            return kernelRoot;
+        }
+
+        @Override
+        public SshAccess ssh() {
+            return ssh;
         }
 
         @Override
