@@ -1,5 +1,7 @@
 package belt.control.deploy;
 
+import belt.model.image.ClusterImage;
+import belt.model.deploy.request.DeploymentStep.NameImage;
 import belt.control.wait.Failed;
 import belt.control.wait.JobRun;
 import belt.core.BeltException;
@@ -67,7 +69,9 @@ record Steps(
     /// During an adoption, a fixed subnet is refused until the node has reported that the old network's route is gone.
     private static final Duration ROUTES_TIMEOUT = Duration.ofSeconds(25);
 
-    private <T> T read(Function<View, T> look) {
+    private static final Duration NAMING_TIMEOUT = Duration.ofSeconds(30);
+
+private <T> T read(Function<View, T> look) {
         return objects.store().read(look);
     }
 
@@ -169,7 +173,10 @@ record Steps(
                     writer.store(
                             writer.state().advanced(),
                             read(view -> List.of(storingTags(view, tags))));
-            case BeginAdoption begin -> adoption().begin(begin);
+            case NameImage(var reference) -> {
+return name(ClusterImage.find(reference).orElseThrow());
+}
+case BeginAdoption begin -> adoption().begin(begin);
             case OrderNode(var order) -> {
                 return adoption().order(order);
             }
@@ -184,7 +191,18 @@ record Steps(
         return true;
     }
 
-    /// Without its object, the step is done.
+    private boolean name(ClusterImage image) {
+if (nodes.name(image)) {
+writer.advance();
+} else if (patience.exceeds(NAMING_TIMEOUT)) {
+writer.store(writer.state().advanced().noting(Report.Line.warning("no manager has image " + image.name() + ", so the next deployment builds it")));
+} else {
+return false;
+}
+return true;
+}
+
+/// Without its object, the step is done.
     private <T> void ifPresent(Optional<T> object, Consumer<T> change) {
         object.ifPresentOrElse(change, writer::advance);
     }

@@ -1,5 +1,6 @@
 package belt.control.image;
 
+import java.util.function.BinaryOperator;
 import belt.api.ImageMessage;
 import belt.control.dispatcher.NodeLink;
 import belt.control.slot.ImagePreparer;
@@ -344,7 +345,22 @@ final class ImageRouting {
         }
     }
 
-    Optional<ImageSummary> find(View view, ClusterImage image) {
+    /// See {@link ImageTracker#name}.
+boolean name(View view, ClusterImage image) {
+Optional<ImageSummary> named = find(view, image.pinned(""));
+if (named.filter(each -> each.digest().equals(image.digest())).isPresent()) {
+return true;
+}
+// The latest use of a name wins, whichever clock has dated it.
+Instant given = named.stream().flatMap(each -> each.tags().stream()).map(tag -> tag.given().plusMillis(1))
+.reduce(clock.instant(), BinaryOperator.maxBy(Comparator.naturalOrder()));
+List<ImageSummary.Tag> tags = List.of(new ImageSummary.Tag(image.name(), given));
+holders.values().stream().filter(each -> each.isManager(view))
+.forEach(manager -> manager.find(image.digest()).ifPresent(kept -> manager.link.send(new ImageMessage.KeepImage(kept.withTags(tags)))));
+return false;
+}
+
+Optional<ImageSummary> find(View view, ClusterImage image) {
         return new ImageCatalog(holders.values(), view).find(image);
     }
 }

@@ -169,7 +169,12 @@ final class DeployingCluster implements NodeSessions {
     }
 
     @Override
-    public Optional<String> findArchitecture(ClusterImage image) {
+public boolean name(ClusterImage image) {
+return true;
+}
+
+@Override
+ public Optional<String> findArchitecture(ClusterImage image) {
         return Optional.empty();
     }
 

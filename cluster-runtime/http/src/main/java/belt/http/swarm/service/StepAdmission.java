@@ -1,5 +1,7 @@
 package belt.http.swarm.service;
 
+import belt.model.image.ClusterImage;
+import belt.model.deploy.request.DeploymentStep.NameImage;
 import belt.http.server.Exchange;
 import belt.http.swarm.cluster.ReleaseCheck;
 import belt.http.swarm.node.ClientRole;
@@ -73,7 +75,12 @@ record StepAdmission(Exchange exchange, Store store, String stack) {
                 ReservedObjects.checkFile(exchange, store, spec.kind(), spec.name(), spec.labels());
                 return new CreateFile(spec);
             }
-            case RemoveService(var id) ->
+            case NameImage(var reference) -> {
+if (ClusterImage.find(reference).filter(image -> !image.digest().isEmpty()).isEmpty()) {
+throw ApiError.badRequest("'" + reference + "' is not a pinned image of the cluster");
+}
+}
+case RemoveService(var id) ->
                     store.read(view -> view.service(id))
                             .ifPresent(service ->
                                     ReservedObjects.checkService(exchange, store, service.spec()));

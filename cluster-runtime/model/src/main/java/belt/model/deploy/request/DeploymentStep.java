@@ -131,4 +131,9 @@ public sealed interface DeploymentStep {
 
     /// Asks the leader for a node that suits all services of a new volume. It stores a {@link ReserveClaim} instead, if there is one.
     record PlaceClaim(String volume) implements DeploymentStep {}
+
+    /// Gives an image that a manager keeps another name. A failure causes only a warning.
+    ///
+    /// @param reference the name, pinned
+    record NameImage(String reference) implements DeploymentStep {}
 }

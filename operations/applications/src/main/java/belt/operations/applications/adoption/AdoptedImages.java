@@ -1,5 +1,7 @@
 package belt.operations.applications.adoption;
 
+import belt.model.deploy.request.DeploymentStep;
+import java.util.stream.Stream;
 import belt.client.ClusterClient;
 import belt.client.NodeSummary;
 import belt.core.BeltException;
@@ -124,19 +126,10 @@ public record AdoptedImages(Map<String, BuiltImages.Built> byService) {
     }
 
     /// Makes the images count as the results of the current sources, so that only an edit causes a build.
-    void recordAsBuilt(ClusterClient manager, StackSpec spec) {
-        spec.source()
-                .builds()
-                .forEach((service, build) -> {
-                    BuiltImages.Built kept = byService.get(service);
-                    if (kept != null) {
-                        manager.images()
-                                .tag(
-                                        new BuiltImages(manager)
-                                                .nameOf(build.source())
-                                                .pinned(kept.image().digest()),
-                                        _ -> {});
-                    }
-                });
+    Stream<DeploymentStep> naming(ClusterClient manager, StackSpec spec) {
+        var images = new BuiltImages(manager);
+        return spec.source().builds().entrySet().stream()
+                .flatMap(build -> Stream.ofNullable(byService.get(build.getKey()))
+                        .map(kept -> new DeploymentStep.NameImage(images.nameOf(build.getValue().source()).name() + "@" + kept.image().digest())));
     }
 }

@@ -38,8 +38,7 @@ public record Adopter(Apis apis, ImageDelivery delivery, Reporter out) {
         }
     }
 
-    /// @param images those that the services keep
-    public record Prepared(StackPlan plan, Adoption adoption, AdoptedImages images) {}
+    
 
     /// A plan that was made before its nodes joined could not see their containers.
     ///
@@ -56,14 +55,13 @@ public record Adopter(Apis apis, ImageDelivery delivery, Reporter out) {
     }
 
     /// Stores the images of the old containers. Changes nothing else.
-    public Prepared prepare(Adoption adoption, StackPlan plan) throws InterruptedException {
+    public StackPlan prepare(Adoption adoption, StackPlan plan) throws InterruptedException {
         Optional<OpenAdoption> open = ExistingProject.openAdoption(manager(), plan.stack());
         var steps = new ArrayList<>(plan.steps());
         if (open.filter(OpenAdoption::committed).isPresent()
                 && adoption.project().containers().isEmpty()) {
             steps.addFirst(new Sent(new DeploymentStep.FinishAdoption()));
-            return new Prepared(
-                    new StackPlan(plan.stack(), steps), adoption, new AdoptedImages(Map.of()));
+            return new StackPlan(plan.stack(), steps);
         }
         out.say("storing the images of " + plan.stack() + " in the cluster");
         AdoptedImages images = AdoptedImages.store(adoption, manager(), delivery, out);
@@ -89,7 +87,8 @@ public record Adopter(Apis apis, ImageDelivery delivery, Reporter out) {
         steps.addAll(start, sent(stopping(plan)));
         steps.addAll(0, sent(beginning(adoption, node, running)));
         steps.addAll(sent(verifying(deployed, running)));
-        return new Prepared(new StackPlan(plan.stack(), steps), adoption, images);
+steps.addAll(sent(images.naming(manager(), adoption.spec())));
+        return new StackPlan(plan.stack(), steps);
     }
 
     private static List<Sent> sent(Stream<DeploymentStep> steps) {
@@ -138,12 +137,10 @@ public record Adopter(Apis apis, ImageDelivery delivery, Reporter out) {
                 : step;
     }
 
-    /// Follows the leader's steps. Without it, the next deployment builds the project's images again.
-    public void complete(Prepared prepared) throws InterruptedException {
-        prepared.images().recordAsBuilt(manager(), prepared.adoption().spec());
+    public void reportSuccess(StackPlan plan) {
         out.say(
                 "adopted "
-                        + prepared.plan().stack()
+                        + plan.stack()
                         + "; use belt compose in place of docker compose from now on");
     }
 

@@ -168,14 +168,10 @@ public final class Deployment {
         if ((!nodes.exist() || nodes.change()) && adoption.isEmpty()) {
             adopter.get().requireNothingToAdopt(plan);
         }
-        Optional<Adopter.Prepared> adopted;
+        
         try {
             StackPlan whole = plan.reassigning(reassignments);
-            adopted =
-                    adoption.isPresent()
-                            ? Optional.of(adopter.get().prepare(adoption.get(), whole))
-                            : Optional.empty();
-            adopted.map(Adopter.Prepared::plan).orElse(whole).execute(run);
+            (adoption.isPresent() ? adopter.get().prepare(adoption.get(), whole) : whole).execute(run);
         } catch (BeltException.OperationFailed e) {
             plan.recordFailure(apis, e);
             throw e;
@@ -200,7 +196,7 @@ public final class Deployment {
             consent.confirm(receipt.findings());
         } while (!receipt.isStored());
         var submission = new Submission(request, leader);
-        adopted.ifPresent(each -> submission.whenApplied(() -> adopter.get().complete(each)));
+        adoption.ifPresent(_ -> submission.whenApplied(() -> adopter.get().reportSuccess(plan)));
         return Optional.of(submission);
     }
 

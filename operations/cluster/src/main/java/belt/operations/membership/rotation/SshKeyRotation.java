@@ -115,7 +115,8 @@ public final class SshKeyRotation {
         private final Set<String> relayed = new HashSet<>();
 
         private final List<StagedKeys.Pair> old = staged.retained();
-        private final MissedMachines missed = new MissedMachines();
+        private final Set<String> missedBefore = staged.everMissed();
+private final MissedMachines missed = new MissedMachines();
         private final Map<String, SshPublicKey> newHostKeys = new ConcurrentHashMap<>();
         private final Map<SshTarget, SshPublicKey> presentedHostKeys = new ConcurrentHashMap<>();
 
@@ -167,7 +168,8 @@ public final class SshKeyRotation {
             }
         }
 
-        /// Nothing is known about the SSH server and the jump hosts of a machine that belt did not create.
+        /// Nothing is known about the SSH server and the jump hosts of a machine that belt did not create. A sample cannot clear a machine
+/// that has already failed, or replace a pinned host key.
         private boolean mayFollowLeader(Machine machine) {
             return !managers.contains(machine.name())
                     && !Nodes.isExternal(machine)
@@ -175,7 +177,9 @@ public final class SshKeyRotation {
                     && findImportedKey(machine.name()).isEmpty()
                     && !machine.addresses().isEmpty()
                     && nodes.findOfMachine(machine.name()).filter(NodeSummary::ready).isPresent()
-                    && !hasTwoPins(ClusterSsh.target(machine));
+                    && !missedBefore.contains(machine.name())
+&& !client.knownHosts().hasFirstBootKey(ClusterSsh.target(machine))
+&& !hasTwoPins(ClusterSsh.target(machine));
         }
 
         /// An interrupted run leaves the old host key pinned beside the new one.
