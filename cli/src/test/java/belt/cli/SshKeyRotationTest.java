@@ -60,9 +60,11 @@ class SshKeyRotationTest {
         assertThat(cluster.belt(9, ROTATE).err)
                 .contains("a sample failed", "except on " + WORKERS + " machines");
         workers.forEach(each -> each.elsewhere.clear());
-workers.forEach(each -> each.logins.set(0));
-cluster.belt("cluster rotate-keys --resume");
-assertThat(workers).as("no sample clears a worker that has failed").allMatch(each -> each.logins.get() > 0);
+        workers.forEach(each -> each.logins.set(0));
+        cluster.belt("cluster rotate-keys --resume");
+        assertThat(workers)
+                .as("no sample clears a worker that has failed")
+                .allMatch(each -> each.logins.get() > 0);
         requireOnlyTheCurrentKey();
 
         // The servers ignore the files, so the old key must not be retired.

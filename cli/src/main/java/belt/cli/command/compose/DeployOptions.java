@@ -1,6 +1,5 @@
 package belt.cli.command.compose;
 
-import belt.operations.applications.stack.Leftovers;
 import belt.cli.command.Call;
 import belt.cli.command.Globals;
 import belt.cli.command.Opt;
@@ -13,14 +12,14 @@ import belt.operations.applications.compose.Compose;
 import belt.operations.applications.deploy.Application;
 import belt.operations.applications.project.FormerStack;
 import belt.operations.applications.project.ProjectPlan;
-import belt.operations.applications.stack.image.Images;
+import belt.operations.applications.stack.Leftovers;
 import belt.operations.applications.stack.LiveStack;
-import belt.operations.applications.stack.image.PublishedImages;
 import belt.operations.applications.stack.PullPolicy;
-import belt.operations.applications.stack.image.RunImages;
-import belt.operations.applications.stack.plan.StackPlan;
-import belt.operations.applications.stack.planner.StackPlanner;
 import belt.operations.applications.stack.StackSpec;
+import belt.operations.applications.stack.image.Images;
+import belt.operations.applications.stack.image.PublishedImages;
+import belt.operations.applications.stack.image.RunImages;
+import belt.operations.applications.stack.planner.StackPlanner;
 import belt.operations.workspace.invocation.Risks;
 import java.util.HashMap;
 import java.util.List;
@@ -128,9 +127,7 @@ final class DeployOptions {
         }
         var options =
                 new StackPlanner.Options(
-                        call.has(removeOrphans)
-                                ? Leftovers.PRUNE
-                                : Leftovers.KEEP,
+                        call.has(removeOrphans) ? Leftovers.PRUNE : Leftovers.KEEP,
                         Images.Resolve.CHANGED);
         Set<String> recreated =
                 recreate

@@ -11,8 +11,8 @@ import belt.operations.access.api.Apis;
 import belt.operations.applications.ApplicationsWiring;
 import belt.operations.applications.deploy.DeploymentWait;
 import belt.operations.applications.monitor.MonitorStack;
-import belt.operations.applications.stack.plan.StackPlan;
 import belt.operations.applications.stack.StackSpec;
+import belt.operations.applications.stack.plan.StackPlan;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.provider.Machine;
 

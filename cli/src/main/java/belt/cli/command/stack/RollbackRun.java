@@ -9,9 +9,9 @@ import belt.client.ClusterClient;
 import belt.model.deploy.Expectation;
 import belt.operations.applications.deploy.DeploymentWait;
 import belt.operations.applications.stack.image.ImageLogins;
+import belt.operations.applications.stack.plan.StackPlan;
 import belt.operations.applications.stack.release.RollbackChecks;
 import belt.operations.applications.stack.release.RollbackPlanner;
-import belt.operations.applications.stack.plan.StackPlan;
 import java.util.List;
 import java.util.stream.Stream;
 

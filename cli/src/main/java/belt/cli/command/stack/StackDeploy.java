@@ -1,6 +1,5 @@
 package belt.cli.command.stack;
 
-import belt.operations.applications.stack.Leftovers;
 import belt.cli.command.Call;
 import belt.cli.command.Command;
 import belt.cli.command.Exit;
@@ -11,8 +10,9 @@ import belt.client.ClusterClient;
 import belt.core.BeltException;
 import belt.operations.applications.deploy.Application;
 import belt.operations.applications.deploy.DeploymentWait;
-import belt.operations.applications.stack.image.Images;
+import belt.operations.applications.stack.Leftovers;
 import belt.operations.applications.stack.LiveStack;
+import belt.operations.applications.stack.image.Images;
 import belt.operations.applications.stack.plan.StackPlan;
 import belt.operations.applications.stack.planner.StackPlanner;
 import belt.operations.workspace.invocation.RequestProblem;
@@ -81,8 +81,7 @@ public final class StackDeploy implements Command {
         ClusterClient manager = call.apis().manager().client();
         var options =
                 new StackPlanner.Options(
-                        call.has(prune) ? Leftovers.PRUNE : Leftovers.KEEP,
-                        call.get(resolve));
+                        call.has(prune) ? Leftovers.PRUNE : Leftovers.KEEP, call.get(resolve));
         StackPlan whole =
                 application.plan(manager, LiveStack.of(manager), options, Set.of()).whole();
         StackPlan plan = call.has(backupsOnly) ? whole.backupsOnly() : whole;

@@ -13,11 +13,11 @@ public interface NodeSessions {
     Optional<String> findArchitecture(ClusterImage image);
 
     /// Tells the managers that keep a pinned image to give it this name.
-///
-/// @return whether it has the name already
-boolean name(ClusterImage image);
+    ///
+    /// @return whether it has the name already
+    boolean name(ClusterImage image);
 
-/// What a node has now; empty if it does not answer in time.
+    /// What a node has now; empty if it does not answer in time.
     Optional<NodeVolumes> survey(NodeId node) throws InterruptedException;
 
     /// @return status 200 if the node has carried out the order, and {@link RelayedQuery#NO_RESPONSE} if that is unknown

@@ -1,7 +1,5 @@
 package belt.control.deploy;
 
-import belt.model.image.ClusterImage;
-import belt.model.deploy.request.DeploymentStep.NameImage;
 import belt.control.wait.Failed;
 import belt.control.wait.JobRun;
 import belt.core.BeltException;
@@ -27,6 +25,7 @@ import belt.model.deploy.request.DeploymentStep.CreateService;
 import belt.model.deploy.request.DeploymentStep.FinishAdoption;
 import belt.model.deploy.request.DeploymentStep.FinishRelease;
 import belt.model.deploy.request.DeploymentStep.KeepCreated;
+import belt.model.deploy.request.DeploymentStep.NameImage;
 import belt.model.deploy.request.DeploymentStep.OrderNode;
 import belt.model.deploy.request.DeploymentStep.ReassignClaims;
 import belt.model.deploy.request.DeploymentStep.RelabelFile;
@@ -44,6 +43,7 @@ import belt.model.deploy.request.DeploymentStep.StoreReleases;
 import belt.model.deploy.request.DeploymentStep.StoreTags;
 import belt.model.deploy.request.DeploymentStep.UndoAdoption;
 import belt.model.deploy.request.DeploymentStep.UpdateService;
+import belt.model.image.ClusterImage;
 import belt.model.state.ImageTags;
 import belt.model.state.StackReleases;
 import belt.store.Action;
@@ -71,7 +71,7 @@ record Steps(
 
     private static final Duration NAMING_TIMEOUT = Duration.ofSeconds(30);
 
-private <T> T read(Function<View, T> look) {
+    private <T> T read(Function<View, T> look) {
         return objects.store().read(look);
     }
 
@@ -174,9 +174,9 @@ private <T> T read(Function<View, T> look) {
                             writer.state().advanced(),
                             read(view -> List.of(storingTags(view, tags))));
             case NameImage(var reference) -> {
-return name(ClusterImage.find(reference).orElseThrow());
-}
-case BeginAdoption begin -> adoption().begin(begin);
+                return name(ClusterImage.find(reference).orElseThrow());
+            }
+            case BeginAdoption begin -> adoption().begin(begin);
             case OrderNode(var order) -> {
                 return adoption().order(order);
             }
@@ -192,17 +192,24 @@ case BeginAdoption begin -> adoption().begin(begin);
     }
 
     private boolean name(ClusterImage image) {
-if (nodes.name(image)) {
-writer.advance();
-} else if (patience.exceeds(NAMING_TIMEOUT)) {
-writer.store(writer.state().advanced().noting(Report.Line.warning("no manager has image " + image.name() + ", so the next deployment builds it")));
-} else {
-return false;
-}
-return true;
-}
+        if (nodes.name(image)) {
+            writer.advance();
+        } else if (patience.exceeds(NAMING_TIMEOUT)) {
+            writer.store(
+                    writer.state()
+                            .advanced()
+                            .noting(
+                                    Report.Line.warning(
+                                            "no manager has image "
+                                                    + image.name()
+                                                    + ", so the next deployment builds it")));
+        } else {
+            return false;
+        }
+        return true;
+    }
 
-/// Without its object, the step is done.
+    /// Without its object, the step is done.
     private <T> void ifPresent(Optional<T> object, Consumer<T> change) {
         object.ifPresentOrElse(change, writer::advance);
     }

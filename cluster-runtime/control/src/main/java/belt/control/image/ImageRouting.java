@@ -1,6 +1,5 @@
 package belt.control.image;
 
-import java.util.function.BinaryOperator;
 import belt.api.ImageMessage;
 import belt.control.dispatcher.NodeLink;
 import belt.control.slot.ImagePreparer;
@@ -27,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BinaryOperator;
 import java.util.function.Consumer;
 
 /// Decides who sends an image to whom, and who keeps it (docs/adr/0181). For one thread.
@@ -346,21 +346,29 @@ final class ImageRouting {
     }
 
     /// See {@link ImageTracker#name}.
-boolean name(View view, ClusterImage image) {
-Optional<ImageSummary> named = find(view, image.pinned(""));
-if (named.filter(each -> each.digest().equals(image.digest())).isPresent()) {
-return true;
-}
-// The latest use of a name wins, whichever clock has dated it.
-Instant given = named.stream().flatMap(each -> each.tags().stream()).map(tag -> tag.given().plusMillis(1))
-.reduce(clock.instant(), BinaryOperator.maxBy(Comparator.naturalOrder()));
-List<ImageSummary.Tag> tags = List.of(new ImageSummary.Tag(image.name(), given));
-holders.values().stream().filter(each -> each.isManager(view))
-.forEach(manager -> manager.find(image.digest()).ifPresent(kept -> manager.link.send(new ImageMessage.KeepImage(kept.withTags(tags)))));
-return false;
-}
+    boolean name(View view, ClusterImage image) {
+        Optional<ImageSummary> named = find(view, image.pinned(""));
+        if (named.filter(each -> each.digest().equals(image.digest())).isPresent()) {
+            return true;
+        }
+        // The latest use of a name wins, whichever clock has dated it.
+        Instant given =
+                named.stream()
+                        .flatMap(each -> each.tags().stream())
+                        .map(tag -> tag.given().plusMillis(1))
+                        .reduce(clock.instant(), BinaryOperator.maxBy(Comparator.naturalOrder()));
+        List<ImageSummary.Tag> tags = List.of(new ImageSummary.Tag(image.name(), given));
+        holders.values().stream()
+                .filter(each -> each.isManager(view))
+                .forEach(manager ->
+                        manager.find(image.digest())
+                                .ifPresent(kept ->
+                                        manager.link.send(
+                                                new ImageMessage.KeepImage(kept.withTags(tags)))));
+        return false;
+    }
 
-Optional<ImageSummary> find(View view, ClusterImage image) {
+    Optional<ImageSummary> find(View view, ClusterImage image) {
         return new ImageCatalog(holders.values(), view).find(image);
     }
 }

@@ -65,13 +65,13 @@ public final class ImageTracker implements ImagePreparer, AutoCloseable {
     }
 
     /// Tells the managers that keep a pinned image to give it this name, and returns whether it has the name already.
-public boolean name(ClusterImage image) {
-var result = new CompletableFuture<Boolean>();
-inbox.add(view -> result.complete(routing.name(view, image)));
-return result.completeOnTimeout(false, QUERY_SECONDS, TimeUnit.SECONDS).join();
-}
+    public boolean name(ClusterImage image) {
+        var result = new CompletableFuture<Boolean>();
+        inbox.add(view -> result.complete(routing.name(view, image)));
+        return result.completeOnTimeout(false, QUERY_SECONDS, TimeUnit.SECONDS).join();
+    }
 
-/// Lets a node fetch the images of a service of which it has no task yet. Does not block.
+    /// Lets a node fetch the images of a service of which it has no task yet. Does not block.
     public void lend(NodeId node, ServiceSpec spec) {
         inbox.add(_ -> routing.lend(node, spec));
     }

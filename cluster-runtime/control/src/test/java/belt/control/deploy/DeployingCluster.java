@@ -169,12 +169,12 @@ final class DeployingCluster implements NodeSessions {
     }
 
     @Override
-public boolean name(ClusterImage image) {
-return true;
-}
+    public boolean name(ClusterImage image) {
+        return true;
+    }
 
-@Override
- public Optional<String> findArchitecture(ClusterImage image) {
+    @Override
+    public Optional<String> findArchitecture(ClusterImage image) {
         return Optional.empty();
     }
 

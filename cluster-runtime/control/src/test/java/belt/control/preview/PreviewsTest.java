@@ -339,16 +339,37 @@ class PreviewsTest {
     void aFullNetworkRefusesNoServiceOfTheDeploymentThatReplacesIt() throws InterruptedException {
         start(1000);
         found();
-        NetworkSpec small = new NetworkSpec("front", Map.of(), NetworkSpec.OVERLAY, Map.of(), false, false, false, false, "default", Map.of(),
-                List.of(new NetworkSpec.Range("10.9.0.0/29", "", "", Map.of())), "");
+        NetworkSpec small =
+                new NetworkSpec(
+                        "front",
+                        Map.of(),
+                        NetworkSpec.OVERLAY,
+                        Map.of(),
+                        false,
+                        false,
+                        false,
+                        false,
+                        "default",
+                        Map.of(),
+                        List.of(new NetworkSpec.Range("10.9.0.0/29", "", "", Map.of())),
+                        "");
         new NetworkOps(cluster.store, cluster.log).create(small);
         var steps = new ArrayList<DeploymentStep>();
         for (int i = 0; i < 10; i++) {
-            steps.add(new DeploymentStep.CreateService(Specs.on(Specs.replicated("s" + i, 0), "front")));
+            steps.add(
+                    new DeploymentStep.CreateService(
+                            Specs.on(Specs.replicated("s" + i, 0), "front")));
         }
-        assertThatThrownBy(() -> preview(dryRun(steps, false))).hasMessageContaining("no free address");
+        assertThatThrownBy(() -> preview(dryRun(steps, false)))
+                .hasMessageContaining("no free address");
 
-        steps.addFirst(new DeploymentStep.ReplaceNetwork("front", small, NetworkSpec.overlay("interim"), NetworkSpec.overlay("front"), List.of()));
+        steps.addFirst(
+                new DeploymentStep.ReplaceNetwork(
+                        "front",
+                        small,
+                        NetworkSpec.overlay("interim"),
+                        NetworkSpec.overlay("front"),
+                        List.of()));
 
         assertThat(preview(dryRun(steps, false))).isEqualTo(Preview.NONE);
     }

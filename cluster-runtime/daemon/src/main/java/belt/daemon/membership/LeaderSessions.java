@@ -16,11 +16,11 @@ import java.util.Set;
 record LeaderSessions(ImageTracker images, VolumeSurveys volumes, QueryBroker queries)
         implements NodeSessions {
     @Override
-public boolean name(ClusterImage image) {
-return images.name(image);
-}
+    public boolean name(ClusterImage image) {
+        return images.name(image);
+    }
 
-@Override
+    @Override
     public Optional<String> findArchitecture(ClusterImage image) {
         return images.findArchitecture(image);
     }

@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /// The part of `belt up` for webhooks and the heartbeat.
-public record AlertsPart(Apis apis, Environment environment, Reporter out) {
+record AlertsPart(Apis apis, Environment environment, Reporter out) {
     List<UpStep> steps(ClusterFile file, CurrentState now) throws InterruptedException {
         var stored = new TreeMap<String, AlertReceiver>();
         if (!now.nodes().isEmpty()) {

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /// Finds builds that cannot run on the planned machines, before anything is bought.
-public record BuildCheck(MachineCreator creator, Reporter out) {
+record BuildCheck(MachineCreator creator, Reporter out) {
     /// The images whose packages have Docker Engine 20.10.
     private static final Pattern WITHOUT_BUILDKIT = Pattern.compile("debian-1[12](-.*)?");
 

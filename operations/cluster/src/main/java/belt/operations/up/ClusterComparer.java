@@ -5,7 +5,6 @@ import belt.model.kernel.KernelSettings;
 import belt.model.state.ProxySettings;
 import belt.operations.access.api.Apis;
 import belt.operations.applications.stack.plan.StackPlan;
-
 import belt.operations.membership.kernel.KernelTuning;
 import belt.operations.up.clusterfile.ClusterFile;
 import belt.operations.workspace.plan.Phrase;

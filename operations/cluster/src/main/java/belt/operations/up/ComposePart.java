@@ -1,6 +1,5 @@
 package belt.operations.up;
 
-import belt.operations.applications.stack.Leftovers;
 import belt.client.ClusterClient;
 import belt.client.PublishedPort;
 import belt.core.BeltException;
@@ -17,15 +16,16 @@ import belt.operations.applications.image.ImageProblem;
 import belt.operations.applications.image.ServiceBuild;
 import belt.operations.applications.project.FormerStack;
 import belt.operations.applications.service.BackupSpecs;
-import belt.operations.applications.stack.image.ImageLogins;
-import belt.operations.applications.stack.image.Images;
+import belt.operations.applications.stack.Leftovers;
 import belt.operations.applications.stack.LiveStack;
 import belt.operations.applications.stack.PortExposure;
-import belt.operations.applications.stack.merge.SpecHash;
 import belt.operations.applications.stack.StackChecks;
+import belt.operations.applications.stack.StackSpec;
+import belt.operations.applications.stack.image.ImageLogins;
+import belt.operations.applications.stack.image.Images;
+import belt.operations.applications.stack.merge.SpecHash;
 import belt.operations.applications.stack.plan.StackPlan;
 import belt.operations.applications.stack.planner.StackPlanner;
-import belt.operations.applications.stack.StackSpec;
 import belt.operations.up.clusterfile.ClusterFile;
 import belt.operations.up.clusterfile.DnsEntry;
 import belt.operations.workspace.cluster.HelloSource;

@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.OptionalInt;
 
 /// Finds services whose tasks may use more processors than any machine has: engines refuse such containers, each time anew.
-public final class CpuCheck {
+final class CpuCheck {
     private static final double NANOS = 1e9;
 
     /// Local machines share this host's processors, and their engines count all of them.

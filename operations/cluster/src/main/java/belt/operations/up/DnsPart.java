@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 
 /// The part of `belt up` for the DNS settings.
-public record DnsPart(Apis apis, Environment environment) {
+record DnsPart(Apis apis, Environment environment) {
     /// Adds the step that changes the settings, if any. It precedes the steps that need them: removals and deployments.
     void addTo(List<UpStep> steps, ClusterFile file, CurrentState now) throws InterruptedException {
         Optional<DnsSettings> stored =

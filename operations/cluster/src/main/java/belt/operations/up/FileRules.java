@@ -3,7 +3,6 @@ package belt.operations.up;
 import belt.client.PublishedPort;
 import belt.operations.access.api.Apis;
 import belt.operations.applications.deploy.PortRules;
-import belt.operations.applications.stack.plan.StackPlan;
 import belt.operations.applications.stack.StackSpec;
 import belt.operations.machines.firewall.KeptRules;
 import belt.operations.machines.firewall.Purpose;
@@ -32,7 +31,7 @@ import java.util.stream.Stream;
 ///
 /// @param file the cluster's file
 /// @param compose its compose files
-public record FileRules(
+record FileRules(
         ClusterFile file,
         ComposePart compose,
         ClusterState cluster,

@@ -19,7 +19,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /// Checks that the groups of a file can be one cluster, before any of their machines is made.
-public record FileSites(ClusterProviders providers, Supplier<SiteSurvey> surveys) {
+record FileSites(ClusterProviders providers, Supplier<SiteSurvey> surveys) {
     /// The options that say whose machines a provider lists.
     private static final List<String> ACCOUNT =
             List.of(ClusterProviders.ACCOUNT, "profile", "endpoint", "api-url");

@@ -1,14 +1,14 @@
 package belt.operations.up;
 
-import belt.operations.applications.stack.Leftovers;
 import belt.client.ClusterClient;
 import belt.operations.access.api.Apis;
-import belt.operations.applications.stack.image.Images;
+import belt.operations.applications.stack.Leftovers;
 import belt.operations.applications.stack.LiveStack;
 import belt.operations.applications.stack.StackChecks;
+import belt.operations.applications.stack.StackSpec;
+import belt.operations.applications.stack.image.Images;
 import belt.operations.applications.stack.plan.StackPlan;
 import belt.operations.applications.stack.planner.StackPlanner;
-import belt.operations.applications.stack.StackSpec;
 import belt.operations.up.clusterfile.ClusterFile;
 import java.util.List;
 import java.util.stream.Stream;

@@ -29,7 +29,7 @@ import java.util.stream.Collectors;
 
 /// Refuses edits of the keys that only apply at creation: a machine's `region`, `image`, `os`, `engine: false` and `options`, and the
 /// removal of its `size` or of the address pool.
-public record FixedSettings(
+record FixedSettings(
         ClusterFile file, ClusterState cluster, Apis apis, Function<String, ProviderType> types) {
     /// A distribution and its major version, as in `debian-12-x64` or `ubuntu/images/hvm/ubuntu-noble-24.04-amd64`.
     private static final Pattern RELEASE =

@@ -11,7 +11,7 @@ import belt.operations.workspace.state.Inventory;
 import java.util.List;
 
 /// Stores the rules of groups, and installs or removes their controller.
-public record GroupSetup(
+record GroupSetup(
         Inventory inventory,
         Apis apis,
         ClusterProviders providers,

@@ -22,7 +22,7 @@ import java.util.List;
 ///
 /// @param quote what may be bought
 /// @param again the command that applies the file
-public record MachineChanges(
+record MachineChanges(
         Inventory inventory,
         MachineCreator creator,
         CreationOperations creations,

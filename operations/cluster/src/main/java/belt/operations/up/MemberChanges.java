@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /// Changes a cluster's members, their roles and their labels.
-public record MemberChanges(
+record MemberChanges(
         ClusterState cluster,
         Apis apis,
         ClusterInit clusterInit,

@@ -20,7 +20,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /// Collects the machines of several steps and provisions them in parallel. Not thread-safe.
-public final class ProvisioningBatch {
+final class ProvisioningBatch {
     /// An older machine that does not accept SSH connections is not waited for.
     private static final Duration MAX_BOOT = Duration.ofMinutes(10);
 

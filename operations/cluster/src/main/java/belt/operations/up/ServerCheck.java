@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 /// Checks own servers against the file before other machines are bought.
 ///
 /// @param again the command that applies the file once it is corrected
-public record ServerCheck(
+record ServerCheck(
         ClusterState cluster,
         Apis apis,
         StateReader reader,

@@ -21,7 +21,7 @@ import java.util.function.Supplier;
 
 /// Removes the nodes and machines that a cluster file no longer names. A node leaves the cluster before its machine is deleted, so the next
 /// plan finds whatever an interrupted run has left.
-public record Shrinking(
+record Shrinking(
         NodeChanges changes,
         Supplier<Departure> departures,
         DnsWithdrawer dns,

@@ -45,7 +45,7 @@ import java.util.stream.Stream;
 /// Reads the current state.
 ///
 /// @param onBroken receives the workers that will probably be repaired, as soon as they are known
-public record StateReader(
+record StateReader(
         ClusterState cluster,
         MachineListing listing,
         Apis apis,

@@ -11,7 +11,7 @@ import belt.provider.MachineProvider;
 import java.util.Map;
 
 /// Rejects the plan for a new cluster if it exceeds the task limit, before any machine is created.
-public record TaskLimitCheck(ClusterProviders providers, Reporter out) {
+record TaskLimitCheck(ClusterProviders providers, Reporter out) {
     // beltd's launcher uses a quarter of the machine's memory, within these bounds.
     private static final long MIN_HEAP_BYTES = 64L << 20;
     private static final long MAX_HEAP_BYTES = 2048L << 20;

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Creates the new cloud workers of a plan with join tickets. They are ordered once a manager runs, and set themselves up at first boot.
 /// The plan has the same steps for every worker; this class takes over those of its own. Not thread-safe.
-public final class TicketedWorkers {
+final class TicketedWorkers {
     /// The default image, and those named after a distribution with systemd. The join script sets up no other init system.
     private static final String SYSTEMD_IMAGES =
             "(?i)((debian|ubuntu|fedora|centos|rhel|rocky|alma|amazon|opensuse).*)?";

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Compares a file with the current state. Changes nothing.
-public final class UpPlanner {
+final class UpPlanner {
     private UpPlanner() {}
 
     /// The steps from the current state to what the file asks for, in the order to do them; empty if nothing differs.

@@ -4,7 +4,7 @@ import belt.operations.access.api.Apis;
 import belt.operations.applications.deploy.Deployment;
 
 /// The parts of a cluster that {@link UpStep}s change.
-public record UpTarget(
+record UpTarget(
         MachineChanges machines,
         TicketedWorkers tickets,
         ProvisioningBatch provisioning,

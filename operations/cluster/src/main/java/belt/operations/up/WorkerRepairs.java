@@ -25,7 +25,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// Repairs broken workers in the background, so that one that hangs does not hold up the deployment. Used by the command's thread only.
-public final class WorkerRepairs {
+final class WorkerRepairs {
     /// Lets a quick repair finish in time for the worker to receive tasks.
     private static final Duration HEAD_START = Duration.ofSeconds(5);
 

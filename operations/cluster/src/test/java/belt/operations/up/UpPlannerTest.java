@@ -1,6 +1,5 @@
 package belt.operations.up;
 
-import belt.operations.applications.stack.Leftovers;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -10,6 +9,7 @@ import belt.core.json.JsonObject;
 import belt.model.Availability;
 import belt.model.NodeSettings;
 import belt.model.ServiceSpec;
+import belt.operations.applications.stack.Leftovers;
 import belt.operations.applications.stack.LiveStack;
 import belt.operations.applications.stack.merge.SpecHash;
 import belt.operations.applications.stack.plan.StackPlan;

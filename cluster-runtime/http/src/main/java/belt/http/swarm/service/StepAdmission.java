@@ -1,7 +1,5 @@
 package belt.http.swarm.service;
 
-import belt.model.image.ClusterImage;
-import belt.model.deploy.request.DeploymentStep.NameImage;
 import belt.http.server.Exchange;
 import belt.http.swarm.cluster.ReleaseCheck;
 import belt.http.swarm.node.ClientRole;
@@ -21,6 +19,7 @@ import belt.model.deploy.request.DeploymentStep.CreateService;
 import belt.model.deploy.request.DeploymentStep.FinishAdoption;
 import belt.model.deploy.request.DeploymentStep.FinishRelease;
 import belt.model.deploy.request.DeploymentStep.KeepCreated;
+import belt.model.deploy.request.DeploymentStep.NameImage;
 import belt.model.deploy.request.DeploymentStep.OrderNode;
 import belt.model.deploy.request.DeploymentStep.ReassignClaims;
 import belt.model.deploy.request.DeploymentStep.RelabelFile;
@@ -38,6 +37,7 @@ import belt.model.deploy.request.DeploymentStep.StoreReleases;
 import belt.model.deploy.request.DeploymentStep.StoreTags;
 import belt.model.deploy.request.DeploymentStep.UndoAdoption;
 import belt.model.deploy.request.DeploymentStep.UpdateService;
+import belt.model.image.ClusterImage;
 import belt.spec.ApiError;
 import belt.spec.check.FileCheck;
 import belt.spec.check.NetworkCheck;
@@ -76,11 +76,14 @@ record StepAdmission(Exchange exchange, Store store, String stack) {
                 return new CreateFile(spec);
             }
             case NameImage(var reference) -> {
-if (ClusterImage.find(reference).filter(image -> !image.digest().isEmpty()).isEmpty()) {
-throw ApiError.badRequest("'" + reference + "' is not a pinned image of the cluster");
-}
-}
-case RemoveService(var id) ->
+                if (ClusterImage.find(reference)
+                        .filter(image -> !image.digest().isEmpty())
+                        .isEmpty()) {
+                    throw ApiError.badRequest(
+                            "'" + reference + "' is not a pinned image of the cluster");
+                }
+            }
+            case RemoveService(var id) ->
                     store.read(view -> view.service(id))
                             .ifPresent(service ->
                                     ReservedObjects.checkService(exchange, store, service.spec()));

@@ -75,12 +75,14 @@ public record StagedKeys(
     }
 
     /// The names of the machines that missed this rotation or an earlier one.
-public Set<String> everMissed() {
-return Stream.concat(Stream.of(MISSED), earlier().stream().map(name -> name + USERS))
-.flatMap(file -> readNames(file).stream()).flatMap(Set::stream).collect(Collectors.toSet());
-}
+    public Set<String> everMissed() {
+        return Stream.concat(Stream.of(MISSED), earlier().stream().map(name -> name + USERS))
+                .flatMap(file -> readNames(file).stream())
+                .flatMap(Set::stream)
+                .collect(Collectors.toSet());
+    }
 
-/// Ends a run, and deletes the keys of earlier rotations that no machine needs any more.
+    /// Ends a run, and deletes the keys of earlier rotations that no machine needs any more.
     public void recordMissed(Set<String> machines) {
         write(MISSED, String.join("\n", machines));
         for (String name : earlier()) {

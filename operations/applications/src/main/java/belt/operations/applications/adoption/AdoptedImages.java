@@ -1,19 +1,18 @@
 package belt.operations.applications.adoption;
 
-import belt.model.deploy.request.DeploymentStep;
-import java.util.stream.Stream;
 import belt.client.ClusterClient;
 import belt.client.NodeSummary;
 import belt.core.BeltException;
 import belt.model.Platform;
 import belt.model.ServiceSpec;
+import belt.model.deploy.request.DeploymentStep;
 import belt.model.image.AdoptedTag;
 import belt.model.image.ClusterImage;
 import belt.operations.applications.image.BuiltImages;
 import belt.operations.applications.image.ImageDelivery;
 import belt.operations.applications.service.DeploymentProblem;
-import belt.operations.applications.stack.plan.ServiceStep;
 import belt.operations.applications.stack.StackSpec;
+import belt.operations.applications.stack.plan.ServiceStep;
 import belt.operations.applications.stack.plan.StackStep;
 import belt.operations.workspace.invocation.Reporter;
 import java.io.InputStream;
@@ -21,11 +20,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 
 /// The images of the old containers, stored in the cluster. Every node can then run them, even if no registry has them.
 ///
 /// @param byService pinned
-public record AdoptedImages(Map<String, BuiltImages.Built> byService) {
+record AdoptedImages(Map<String, BuiltImages.Built> byService) {
 
     static AdoptedImages store(
             Adoption adoption, ClusterClient manager, ImageDelivery delivery, Reporter out)
@@ -129,7 +129,12 @@ public record AdoptedImages(Map<String, BuiltImages.Built> byService) {
     Stream<DeploymentStep> naming(ClusterClient manager, StackSpec spec) {
         var images = new BuiltImages(manager);
         return spec.source().builds().entrySet().stream()
-                .flatMap(build -> Stream.ofNullable(byService.get(build.getKey()))
-                        .map(kept -> new DeploymentStep.NameImage(images.nameOf(build.getValue().source()).name() + "@" + kept.image().digest())));
+                .flatMap(build ->
+                        Stream.ofNullable(byService.get(build.getKey()))
+                                .map(kept ->
+                                        new DeploymentStep.NameImage(
+                                                images.nameOf(build.getValue().source()).name()
+                                                        + "@"
+                                                        + kept.image().digest())));
     }
 }

@@ -14,8 +14,8 @@ import belt.operations.applications.image.ImageDelivery;
 import belt.operations.applications.project.OneOff;
 import belt.operations.applications.service.DeploymentProblem;
 import belt.operations.applications.stack.LiveStack;
-import belt.operations.applications.stack.plan.NetworkStep;
 import belt.operations.applications.stack.merge.Ownership;
+import belt.operations.applications.stack.plan.NetworkStep;
 import belt.operations.applications.stack.plan.ReleaseStep;
 import belt.operations.applications.stack.plan.ServiceStep;
 import belt.operations.applications.stack.plan.StackPlan;
@@ -24,7 +24,6 @@ import belt.operations.applications.stack.plan.StackStep;
 import belt.operations.workspace.invocation.Reporter;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -37,8 +36,6 @@ public record Adopter(Apis apis, ImageDelivery delivery, Reporter out) {
             run.send(step);
         }
     }
-
-    
 
     /// A plan that was made before its nodes joined could not see their containers.
     ///
@@ -87,7 +84,7 @@ public record Adopter(Apis apis, ImageDelivery delivery, Reporter out) {
         steps.addAll(start, sent(stopping(plan)));
         steps.addAll(0, sent(beginning(adoption, node, running)));
         steps.addAll(sent(verifying(deployed, running)));
-steps.addAll(sent(images.naming(manager(), adoption.spec())));
+        steps.addAll(sent(images.naming(manager(), adoption.spec())));
         return new StackPlan(plan.stack(), steps);
     }
 

@@ -1,7 +1,6 @@
 package belt.operations.applications.adoption;
 
 import belt.core.BeltException;
-
 import belt.model.AdoptionRequest;
 import belt.model.ComposeContainer;
 import belt.model.NodeId;
@@ -10,11 +9,11 @@ import belt.model.deploy.request.DeploymentStep;
 import belt.model.image.ClusterImage;
 import belt.model.image.ImageName;
 import belt.operations.applications.project.ProjectPlan;
+import belt.operations.applications.stack.StackSpec;
 import belt.operations.applications.stack.plan.ImageStep;
 import belt.operations.applications.stack.plan.ServiceStep;
 import belt.operations.applications.stack.plan.StackPlan;
 import belt.operations.applications.stack.plan.StackRun;
-import belt.operations.applications.stack.StackSpec;
 import belt.operations.applications.stack.plan.StackStep;
 import belt.operations.workspace.invocation.Risk;
 import belt.operations.workspace.invocation.Risks;

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 
 /// What the cluster stores of earlier uploads.
-public interface StoredVersions {
+interface StoredVersions {
     /// For a cluster that does not exist yet.
     StoredVersions NONE = new StoredVersions() {};
 

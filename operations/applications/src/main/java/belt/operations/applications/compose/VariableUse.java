@@ -9,7 +9,7 @@ import java.util.concurrent.ConcurrentSkipListSet;
 ///
 /// @param files `.env`, those that replace it, and every `env_file`, also of inactive services
 /// @param names the variables that were looked up
-public record VariableUse(Set<Path> files, Set<String> names) {
+record VariableUse(Set<Path> files, Set<String> names) {
     static VariableUse none() {
         return new VariableUse(new ConcurrentSkipListSet<>(), ConcurrentHashMap.newKeySet());
     }

@@ -1,10 +1,8 @@
 package belt.operations.applications.deploy;
 
-import belt.core.BeltException;
-
-import belt.operations.applications.stack.Leftovers;
 import belt.client.ClusterClient;
 import belt.client.ServiceSummary;
+import belt.core.BeltException;
 import belt.model.Dialect;
 import belt.model.state.StackReleases;
 import belt.operations.applications.adoption.Adoption;
@@ -16,16 +14,17 @@ import belt.operations.applications.compose.ProjectReader;
 import belt.operations.applications.compose.ServiceGraph;
 import belt.operations.applications.project.ProjectPlan;
 import belt.operations.applications.relocation.PlannedNode;
-import belt.operations.applications.stack.image.ImageLogins;
-import belt.operations.applications.stack.image.Images;
+import belt.operations.applications.stack.Leftovers;
 import belt.operations.applications.stack.LiveStack;
 import belt.operations.applications.stack.ProjectContext;
 import belt.operations.applications.stack.PullPolicy;
-import belt.operations.applications.stack.image.RegistryLogins;
 import belt.operations.applications.stack.StackChecks;
+import belt.operations.applications.stack.StackSpec;
+import belt.operations.applications.stack.image.ImageLogins;
+import belt.operations.applications.stack.image.Images;
+import belt.operations.applications.stack.image.RegistryLogins;
 import belt.operations.applications.stack.plan.StackPlan;
 import belt.operations.applications.stack.planner.StackPlanner;
-import belt.operations.applications.stack.StackSpec;
 import belt.operations.workspace.invocation.Environment;
 import belt.operations.workspace.invocation.Reporter;
 import java.util.List;

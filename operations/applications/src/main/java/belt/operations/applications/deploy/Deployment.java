@@ -168,10 +168,11 @@ public final class Deployment {
         if ((!nodes.exist() || nodes.change()) && adoption.isEmpty()) {
             adopter.get().requireNothingToAdopt(plan);
         }
-        
+
         try {
             StackPlan whole = plan.reassigning(reassignments);
-            (adoption.isPresent() ? adopter.get().prepare(adoption.get(), whole) : whole).execute(run);
+            (adoption.isPresent() ? adopter.get().prepare(adoption.get(), whole) : whole)
+                    .execute(run);
         } catch (BeltException.OperationFailed e) {
             plan.recordFailure(apis, e);
             throw e;

@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 /// Chooses the architecture of a build, and its node.
 ///
 /// @param nodes all of the cluster
-public record Builders(List<NodeSummary> nodes) {
+record Builders(List<NodeSummary> nodes) {
     static String architecture(NodeSummary node) {
         return ClusterImage.architecture(node.description().platform().architecture());
     }

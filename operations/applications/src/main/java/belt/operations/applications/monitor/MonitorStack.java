@@ -1,6 +1,5 @@
 package belt.operations.applications.monitor;
 
-import belt.operations.applications.stack.Leftovers;
 import belt.client.ClusterClient;
 import belt.client.NodeSummary;
 import belt.client.ServiceSummary;
@@ -11,11 +10,12 @@ import belt.operations.access.operator.MonitorCertificate;
 import belt.operations.access.operator.OperatorRegistry;
 import belt.operations.applications.compose.ComposeReader;
 import belt.operations.applications.compose.ProjectConverter;
-import belt.operations.applications.stack.plan.FileStep;
+import belt.operations.applications.stack.Leftovers;
 import belt.operations.applications.stack.LiveStack;
-import belt.operations.applications.stack.plan.StackPlan;
 import belt.operations.applications.stack.StackProblem;
 import belt.operations.applications.stack.StackSpec;
+import belt.operations.applications.stack.plan.FileStep;
+import belt.operations.applications.stack.plan.StackPlan;
 import belt.operations.workspace.cluster.ClusterKeys;
 import belt.operations.workspace.file.FileProblem;
 import belt.operations.workspace.invocation.Environment;

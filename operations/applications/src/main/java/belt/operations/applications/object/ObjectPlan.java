@@ -1,6 +1,5 @@
 package belt.operations.applications.object;
 
-import belt.operations.applications.stack.Leftovers;
 import belt.client.ClusterClient;
 import belt.client.NodeSummary;
 import belt.core.BeltException;
@@ -9,10 +8,11 @@ import belt.operations.access.api.SpecDiff;
 import belt.operations.applications.deploy.Deployment;
 import belt.operations.applications.object.ClusterObjects.NodeSettings;
 import belt.operations.applications.relocation.Forecast;
+import belt.operations.applications.stack.Leftovers;
 import belt.operations.applications.stack.LiveStack;
 import belt.operations.applications.stack.StackChecks;
-import belt.operations.applications.stack.plan.StackPlan;
 import belt.operations.applications.stack.StackSpec;
+import belt.operations.applications.stack.plan.StackPlan;
 import belt.operations.workspace.plan.Phrase;
 import belt.operations.workspace.plan.PlannedChange;
 import java.util.ArrayList;

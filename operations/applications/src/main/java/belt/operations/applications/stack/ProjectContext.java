@@ -7,5 +7,6 @@ import java.util.Set;
 ///
 /// @param inactive the names of the services whose profiles are not enabled
 public record ProjectContext(StackReleases.Origin origin, Set<String> inactive) {
-    public static final ProjectContext NONE = new ProjectContext(StackReleases.Origin.UNKNOWN, Set.of());
+    public static final ProjectContext NONE =
+            new ProjectContext(StackReleases.Origin.UNKNOWN, Set.of());
 }

@@ -208,8 +208,7 @@ public final class StackChecks {
         }
     }
 
-    private static void checkPublished(
-            StackSpec wanted, LiveStack live, Leftovers leftovers) {
+    private static void checkPublished(StackSpec wanted, LiveStack live, Leftovers leftovers) {
         var taken = new HashMap<String, String>();
         var others = new ArrayList<ServiceSummary>();
         for (ServiceSummary service : live.services()) {

@@ -1,10 +1,10 @@
 package belt.operations.applications.stack;
 
-import belt.operations.applications.stack.merge.Ownership;
 import belt.model.route.Route;
 import belt.operations.applications.bind.Bind;
 import belt.operations.applications.image.ServiceBuild;
 import belt.operations.applications.service.Dependency;
+import belt.operations.applications.stack.merge.Ownership;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

@@ -1,8 +1,5 @@
 package belt.operations.applications.stack;
 
-import belt.operations.applications.stack.merge.Reconciler;
-import belt.operations.applications.stack.merge.SpecHash;
-import belt.operations.applications.stack.merge.PartialOwnership;
 import belt.client.PublishedPort;
 import belt.core.BeltException;
 import belt.model.FileKind;
@@ -15,6 +12,9 @@ import belt.model.route.ProxyLabels;
 import belt.model.route.Route;
 import belt.operations.applications.image.ServiceBuild;
 import belt.operations.applications.service.Dependency;
+import belt.operations.applications.stack.merge.PartialOwnership;
+import belt.operations.applications.stack.merge.Reconciler;
+import belt.operations.applications.stack.merge.SpecHash;
 import belt.operations.workspace.file.FileProblem;
 import java.util.Collection;
 import java.util.HashMap;
@@ -43,7 +43,6 @@ public record StackSpec(
         StackSource source) {
     /// The label of what `belt up` made for a compose file.
     public static final String UP_MARK = "belt.yaml.stack";
-
 
     /// The service label with the image as written in the file.
     public static final String IMAGE_LABEL = "com.docker.stack.image";
@@ -227,5 +226,4 @@ public record StackSpec(
     public static Optional<ServiceSpec> find(Stream<ServiceSpec> specs, String name) {
         return specs.filter(spec -> spec.name().equals(name)).findFirst();
     }
-
 }

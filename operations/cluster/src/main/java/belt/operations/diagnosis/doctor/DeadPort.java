@@ -4,4 +4,4 @@ package belt.operations.diagnosis.doctor;
 ///
 /// @param port `8080/tcp`, or a virtual address
 /// @param seen what became of their packets
-public record DeadPort(String node, String port, String seen, Cause cause) {}
+record DeadPort(String node, String port, String seen, Cause cause) {}

@@ -12,7 +12,7 @@ import java.time.Duration;
 import java.util.random.RandomGenerator;
 
 /// What a connection from the operator's machine meets.
-public enum Knock {
+enum Knock {
     ACCEPTED,
     REFUSED,
     SILENT;

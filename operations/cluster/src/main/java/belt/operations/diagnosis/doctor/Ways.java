@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 /// @param report the results of the node's own probes
 /// @param operator the results of connecting from the operator's computer to a sample of the node's published TCP ports
 /// @param rules the node's that dropped probes; they are looked for only after something was missing
-public record Ways(WayReport report, Map<Integer, Knock> operator, List<DropRule> rules) {
+record Ways(WayReport report, Map<Integer, Knock> operator, List<DropRule> rules) {
     /// Of a node that was not asked, or did not answer.
     static final Ways UNTRIED =
             new Ways(

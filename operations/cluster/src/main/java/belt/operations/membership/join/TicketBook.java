@@ -22,7 +22,7 @@ import javax.crypto.spec.SecretKeySpec;
 /// Gives each call to the provider a ticket of its own. Tickets are not stored: the secret is derived from the call's
 /// token and the key of the cluster's operator CA, so that a call repeated after a crash carries the same one. The
 /// cluster receives the ticket's digest, the machines that it admits, and its lifetime before the call is made.
-public final class TicketBook implements FirstBoot {
+final class TicketBook implements FirstBoot {
     /// Cloud machines boot within minutes, and repeating a call renews its ticket.
     static final Duration VALID = Duration.ofMinutes(30);
 

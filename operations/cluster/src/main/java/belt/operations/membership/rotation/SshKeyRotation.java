@@ -116,7 +116,7 @@ public final class SshKeyRotation {
 
         private final List<StagedKeys.Pair> old = staged.retained();
         private final Set<String> missedBefore = staged.everMissed();
-private final MissedMachines missed = new MissedMachines();
+        private final MissedMachines missed = new MissedMachines();
         private final Map<String, SshPublicKey> newHostKeys = new ConcurrentHashMap<>();
         private final Map<SshTarget, SshPublicKey> presentedHostKeys = new ConcurrentHashMap<>();
 
@@ -169,7 +169,7 @@ private final MissedMachines missed = new MissedMachines();
         }
 
         /// Nothing is known about the SSH server and the jump hosts of a machine that belt did not create. A sample cannot clear a machine
-/// that has already failed, or replace a pinned host key.
+        /// that has already failed, or replace a pinned host key.
         private boolean mayFollowLeader(Machine machine) {
             return !managers.contains(machine.name())
                     && !Nodes.isExternal(machine)
@@ -178,8 +178,8 @@ private final MissedMachines missed = new MissedMachines();
                     && !machine.addresses().isEmpty()
                     && nodes.findOfMachine(machine.name()).filter(NodeSummary::ready).isPresent()
                     && !missedBefore.contains(machine.name())
-&& !client.knownHosts().hasFirstBootKey(ClusterSsh.target(machine))
-&& !hasTwoPins(ClusterSsh.target(machine));
+                    && !client.knownHosts().hasFirstBootKey(ClusterSsh.target(machine))
+                    && !hasTwoPins(ClusterSsh.target(machine));
         }
 
         /// An interrupted run leaves the old host key pinned beside the new one.

@@ -13,7 +13,7 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /// The work of the nodes that are upgraded together. Their steps add to it, and {@link NodeUpgrade}
 /// runs each phase for all of them at once. Only {@link #reboot} may be called by several threads.
-public final class NodeBatch {
+final class NodeBatch {
     @FunctionalInterface
     interface RemoteWork {
         void run(SshSession session) throws InterruptedException;

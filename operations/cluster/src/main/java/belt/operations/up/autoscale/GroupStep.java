@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 /// @param reason as events show it
 /// @param counterparts the other half of a replacement, which follows under the same lock: the dead machines to remove after
 ///     an addition, or the machines to add after a removal
-public record GroupStep(
+record GroupStep(
         GroupAction kind,
         Group group,
         List<String> names,

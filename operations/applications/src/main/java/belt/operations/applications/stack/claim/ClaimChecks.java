@@ -1,12 +1,7 @@
 package belt.operations.applications.stack.claim;
 
-import belt.core.ClaimLabel;
-
-import belt.operations.applications.stack.VolumeState;
-import belt.operations.applications.stack.LiveStack;
-import belt.operations.applications.stack.StackProblem;
-import belt.operations.applications.stack.merge.PartialOwnership;
 import belt.core.BeltException;
+import belt.core.ClaimLabel;
 import belt.core.StackLabel;
 import belt.model.Mount;
 import belt.model.ProjectMount;
@@ -15,6 +10,10 @@ import belt.model.ServiceVolumes;
 import belt.model.SingleWriterRule;
 import belt.model.placement.VolumeGroup;
 import belt.operations.applications.relocation.PlannedNode;
+import belt.operations.applications.stack.LiveStack;
+import belt.operations.applications.stack.StackProblem;
+import belt.operations.applications.stack.VolumeState;
+import belt.operations.applications.stack.merge.PartialOwnership;
 import belt.operations.workspace.invocation.Risks;
 import java.util.List;
 import java.util.Optional;
@@ -171,7 +170,8 @@ record ClaimChecks(VolumeState state) {
                                 ? new ServiceVolumes(
                                         service.spec()
                                                 .withLabel(
-                                                        ClaimLabel.STACK_MARK, PartialOwnership.DEFAULT_CLAIMS))
+                                                        ClaimLabel.STACK_MARK,
+                                                        PartialOwnership.DEFAULT_CLAIMS))
                                 : service,
                         lastRun,
                         () ->

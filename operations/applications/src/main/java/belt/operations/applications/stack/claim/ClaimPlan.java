@@ -1,22 +1,21 @@
 package belt.operations.applications.stack.claim;
 
-import belt.core.ClaimLabel;
-
-import belt.operations.applications.stack.plan.ClaimStep;
-import belt.operations.applications.stack.plan.StackStep;
-import belt.operations.applications.stack.VolumeState;
-import belt.operations.applications.stack.StackSpec;
-import belt.operations.applications.stack.Leftovers;
-import belt.operations.applications.stack.merge.PartialOwnership;
-import belt.operations.applications.stack.plan.ServiceStep;
-import belt.operations.applications.stack.plan.StackPlan;
 import belt.client.ClusterClient;
 import belt.core.BeltException;
+import belt.core.ClaimLabel;
 import belt.model.Mount;
 import belt.model.ServiceSpec;
 import belt.model.ServiceVolumes;
 import belt.model.UpdateOrder;
 import belt.model.placement.VolumeGroup;
+import belt.operations.applications.stack.Leftovers;
+import belt.operations.applications.stack.StackSpec;
+import belt.operations.applications.stack.VolumeState;
+import belt.operations.applications.stack.merge.PartialOwnership;
+import belt.operations.applications.stack.plan.ClaimStep;
+import belt.operations.applications.stack.plan.ServiceStep;
+import belt.operations.applications.stack.plan.StackPlan;
+import belt.operations.applications.stack.plan.StackStep;
 import belt.operations.workspace.invocation.Risks;
 import belt.operations.workspace.plan.Phrase;
 import java.util.ArrayList;

@@ -1,11 +1,11 @@
 package belt.operations.applications.stack.claim;
 
-import belt.operations.applications.stack.VolumeState;
-import belt.operations.applications.stack.StackSpec;
-import belt.operations.applications.stack.Leftovers;
-import belt.operations.applications.stack.merge.PartialOwnership;
 import belt.core.ClaimLabel;
 import belt.model.ServiceVolumes;
+import belt.operations.applications.stack.Leftovers;
+import belt.operations.applications.stack.StackSpec;
+import belt.operations.applications.stack.VolumeState;
+import belt.operations.applications.stack.merge.PartialOwnership;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
 /// @param removed the names of the services that the deployment removes
 /// @param optedOut the volumes that must not be claimed
 /// @param external the volumes whose driver the file does not state
-public record ClaimRequest(
+record ClaimRequest(
         List<ServiceVolumes> services,
         Set<String> claiming,
         Set<String> removed,
@@ -75,7 +75,11 @@ public record ClaimRequest(
                 stack.services().values().stream()
                         .map(spec ->
                                 new ServiceVolumes(
-                                        byDefault ? spec.withLabel(ClaimLabel.STACK_MARK, PartialOwnership.DEFAULT_CLAIMS) : spec))
+                                        byDefault
+                                                ? spec.withLabel(
+                                                        ClaimLabel.STACK_MARK,
+                                                        PartialOwnership.DEFAULT_CLAIMS)
+                                                : spec))
                         .toList(),
                 byDefault ? stack.services().keySet() : Set.of(),
                 removed,

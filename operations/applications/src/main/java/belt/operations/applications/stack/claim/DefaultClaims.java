@@ -1,9 +1,9 @@
 package belt.operations.applications.stack.claim;
 
-import belt.operations.applications.stack.VolumeState;
 import belt.core.BeltException;
 import belt.model.ServiceVolumes;
 import belt.model.placement.VolumeGroup;
+import belt.operations.applications.stack.VolumeState;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;

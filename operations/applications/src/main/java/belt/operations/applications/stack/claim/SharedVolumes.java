@@ -1,8 +1,5 @@
 package belt.operations.applications.stack.claim;
 
-import belt.operations.applications.stack.AnonymousVolumes;
-import belt.operations.applications.stack.VolumeState;
-import belt.operations.applications.stack.StackProblem;
 import belt.client.ClusterClient;
 import belt.client.ServiceSummary;
 import belt.core.BeltException;
@@ -11,6 +8,9 @@ import belt.model.ProjectMount;
 import belt.model.ServiceSpec;
 import belt.model.ServiceVolumes;
 import belt.operations.applications.relocation.PlannedNode;
+import belt.operations.applications.stack.AnonymousVolumes;
+import belt.operations.applications.stack.StackProblem;
+import belt.operations.applications.stack.VolumeState;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

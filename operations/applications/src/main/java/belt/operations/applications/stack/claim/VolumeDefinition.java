@@ -1,12 +1,12 @@
 package belt.operations.applications.stack.claim;
 
-import belt.operations.applications.stack.AnonymousVolumes;
 import belt.client.VolumeSummary;
 import belt.core.ClaimLabel;
 import belt.core.StackLabel;
 import belt.model.Mount;
 import belt.model.ProjectMount;
 import belt.model.ServiceSpec;
+import belt.operations.applications.stack.AnonymousVolumes;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -1,9 +1,5 @@
 package belt.operations.applications.stack.claim;
 
-import belt.operations.applications.stack.plan.StackRun;
-import belt.operations.applications.stack.plan.ReleaseStep;
-import belt.operations.applications.stack.StackProblem;
-import belt.operations.applications.stack.plan.StackPlan;
 import belt.client.ClusterClient;
 import belt.client.NodeSummary;
 import belt.client.VolumeSummary;
@@ -14,6 +10,10 @@ import belt.model.ServiceSpec;
 import belt.model.state.Release;
 import belt.operations.access.api.Apis;
 import belt.operations.access.api.MachineNodes;
+import belt.operations.applications.stack.StackProblem;
+import belt.operations.applications.stack.plan.ReleaseStep;
+import belt.operations.applications.stack.plan.StackPlan;
+import belt.operations.applications.stack.plan.StackRun;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;

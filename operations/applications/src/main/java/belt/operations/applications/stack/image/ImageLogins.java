@@ -1,7 +1,7 @@
 package belt.operations.applications.stack.image;
 
-import belt.operations.applications.stack.StackSpec;
 import belt.core.Secret;
+import belt.operations.applications.stack.StackSpec;
 import belt.operations.workspace.invocation.Environment;
 import java.util.Map;
 

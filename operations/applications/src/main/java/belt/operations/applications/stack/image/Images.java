@@ -1,19 +1,18 @@
 package belt.operations.applications.stack.image;
 
-import belt.operations.applications.stack.StackSpec;
-import belt.operations.applications.stack.LiveStack;
-import belt.operations.applications.stack.PullPolicy;
 import belt.client.ClusterClient;
 import belt.client.ImageDistribution;
 import belt.core.BeltException;
 import belt.core.Fanout;
 import belt.core.Outcome;
-import belt.model.Dialect;
 import belt.model.ServiceSpec;
 import belt.model.image.AdoptedTag;
 import belt.model.image.ClusterImage;
 import belt.model.image.ImageName;
 import belt.operations.applications.image.ImageProblem;
+import belt.operations.applications.stack.LiveStack;
+import belt.operations.applications.stack.PullPolicy;
+import belt.operations.applications.stack.StackSpec;
 import belt.operations.workspace.cluster.HelloSource;
 import belt.operations.workspace.invocation.Reporter;
 import java.time.Duration;

@@ -1,7 +1,5 @@
 package belt.operations.applications.stack.image;
 
-import belt.operations.applications.stack.StackSpec;
-import belt.operations.applications.stack.LiveStack;
 import belt.client.ClusterClient;
 import belt.client.ServiceSummary;
 import belt.core.StackLabel;
@@ -10,12 +8,12 @@ import belt.model.ServiceSpec;
 import belt.model.image.ClusterImage;
 import belt.model.image.ImageName;
 import belt.model.state.ImageTags;
-import belt.model.state.Release;
+import belt.operations.applications.stack.LiveStack;
+import belt.operations.applications.stack.StackSpec;
 import belt.operations.workspace.cluster.HelloSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /// The images that a stack can use without asking a registry.
 ///

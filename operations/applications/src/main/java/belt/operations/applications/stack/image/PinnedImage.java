@@ -19,7 +19,8 @@ public record PinnedImage(String name, String digest, List<Platform> platforms) 
         return applyTo(spec, "");
     }
 
-    public static ServiceSpec withImage(ServiceSpec spec, String reference, List<Platform> platforms) {
+    public static ServiceSpec withImage(
+            ServiceSpec spec, String reference, List<Platform> platforms) {
         return spec.changeContainer(container -> container.image(reference))
                 .changeTask(task -> task.withPlacement(task.placement().withPlatforms(platforms)));
     }

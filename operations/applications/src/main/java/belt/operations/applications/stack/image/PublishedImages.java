@@ -1,11 +1,11 @@
 package belt.operations.applications.stack.image;
 
-import belt.operations.applications.stack.StackSpec;
 import belt.client.ClusterClient;
 import belt.model.image.ImageName;
 import belt.model.state.ImageTags;
 import belt.operations.applications.image.BuiltImages;
 import belt.operations.applications.image.ServiceBuild;
+import belt.operations.applications.stack.StackSpec;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.Map;

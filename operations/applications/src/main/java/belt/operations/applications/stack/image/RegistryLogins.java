@@ -1,12 +1,12 @@
 package belt.operations.applications.stack.image;
 
-import belt.operations.applications.stack.StackSpec;
-import belt.operations.applications.stack.StackProblem;
 import belt.core.BeltException;
 import belt.core.Secret;
 import belt.core.json.JsonObject;
 import belt.model.image.ClusterImage;
 import belt.model.image.ImageName;
+import belt.operations.applications.stack.StackProblem;
+import belt.operations.applications.stack.StackSpec;
 import belt.operations.workspace.cluster.HelloSource;
 import belt.operations.workspace.invocation.Environment;
 import belt.operations.workspace.invocation.Programs;

@@ -1,7 +1,5 @@
 package belt.operations.applications.stack.image;
 
-import belt.operations.applications.stack.StackSpec;
-import belt.operations.applications.stack.LiveStack;
 import belt.client.ClusterClient;
 import belt.client.ServiceSummary;
 import belt.model.ServiceSpec;
@@ -9,6 +7,8 @@ import belt.model.image.ClusterImage;
 import belt.model.state.ImageTags;
 import belt.operations.applications.image.BuiltImages;
 import belt.operations.applications.image.ServiceBuild;
+import belt.operations.applications.stack.LiveStack;
+import belt.operations.applications.stack.StackSpec;
 import belt.operations.workspace.invocation.Reporter;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

@@ -1,9 +1,5 @@
 package belt.operations.applications.stack.image;
 
-import java.util.function.BiFunction;
-
-import belt.operations.applications.stack.StackSpec;
-import belt.operations.applications.stack.LiveStack;
 import belt.client.ClusterClient;
 import belt.client.ServiceSummary;
 import belt.core.BeltException;
@@ -11,6 +7,8 @@ import belt.core.Secret;
 import belt.model.ServiceSpec;
 import belt.model.image.ImageName;
 import belt.model.image.LoginMatch;
+import belt.operations.applications.stack.LiveStack;
+import belt.operations.applications.stack.StackSpec;
 import belt.operations.workspace.invocation.Reporter;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -18,6 +16,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiFunction;
 
 /// Decides which of the operator's registry logins the cluster stores, and keeps the stored ones current. Not thread-safe.
 public final class ServiceLogins {
@@ -79,10 +78,11 @@ public final class ServiceLogins {
     }
 
     /// A step for each deployed service for whose registry the operator has a login.
-///
-/// @param step takes the service and its image
-public <T> List<T> refreshSteps(StackSpec stack, LiveStack live, BiFunction<ServiceSummary, String, T> step) {
-var steps = new ArrayList<T>();
+    ///
+    /// @param step takes the service and its image
+    public <T> List<T> refreshSteps(
+            StackSpec stack, LiveStack live, BiFunction<ServiceSummary, String, T> step) {
+        var steps = new ArrayList<T>();
         for (ServiceSpec spec : stack.services().values()) {
             String image = image(spec);
             if (Images.isFromRegistry(stack, spec)
@@ -91,8 +91,7 @@ var steps = new ArrayList<T>();
                         .filter(service ->
                                 ImageName.registry(service.spec().image())
                                         .equals(ImageName.registry(image)))
-                        .ifPresent(
-                                service -> steps.add(step.apply(service, image)));
+                        .ifPresent(service -> steps.add(step.apply(service, image)));
             }
         }
         return steps;

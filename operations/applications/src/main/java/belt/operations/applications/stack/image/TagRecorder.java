@@ -1,6 +1,5 @@
 package belt.operations.applications.stack.image;
 
-import belt.operations.applications.stack.LiveStack;
 import belt.client.ClusterClient;
 import belt.client.ServiceSummary;
 import belt.model.ServiceSpec;
@@ -9,6 +8,7 @@ import belt.model.image.ClusterImage;
 import belt.model.state.ImageTags;
 import belt.model.state.Release;
 import belt.model.state.StackReleases;
+import belt.operations.applications.stack.LiveStack;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;

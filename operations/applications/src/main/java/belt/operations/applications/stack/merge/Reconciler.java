@@ -1,10 +1,10 @@
 package belt.operations.applications.stack.merge;
 
-import belt.operations.applications.service.BackupSpecs;
 import belt.model.ProjectMount;
 import belt.model.ServiceSpec;
 import belt.model.setting.RunState;
 import belt.operations.access.api.SpecDiff;
+import belt.operations.applications.service.BackupSpecs;
 import belt.operations.workspace.plan.Phrase;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -13,8 +13,8 @@ import java.util.Map;
 
 /// Decides what becomes of an existing service, for `up`, `stack deploy`, `put` and `monitor`.
 public final class Reconciler {
-        /// The plan line for an unchanged service that is stopped or has exited.
-        public static final Phrase START = Phrase.of("service.start", "start again");
+    /// The plan line for an unchanged service that is stopped or has exited.
+    public static final Phrase START = Phrase.of("service.start", "start again");
 
     /// The prefix of the labels in which belt records how it has deployed an object. They are never a reason for an update.
     public static final String MARKS = "belt.yaml.";
@@ -74,7 +74,8 @@ public final class Reconciler {
         return own;
     }
 
-    public static Map<String, String> withMarksOf(Map<String, String> marked, Map<String, String> labels) {
+    public static Map<String, String> withMarksOf(
+            Map<String, String> marked, Map<String, String> labels) {
         var all = new HashMap<>(labels);
         marked.forEach((label, value) -> {
             if (label.startsWith(MARKS)) {

@@ -1,13 +1,5 @@
 package belt.operations.applications.stack.mount;
 
-import belt.operations.applications.stack.plan.ImageStep;
-import belt.operations.applications.stack.plan.StackStep;
-import belt.operations.applications.stack.StackSpec;
-import belt.operations.applications.stack.LiveStack;
-import belt.operations.applications.stack.plan.FileStep;
-import belt.operations.applications.stack.StackProblem;
-import belt.operations.applications.stack.plan.StackPlan;
-import belt.operations.applications.stack.plan.FileVersions;
 import belt.client.ClusterClient;
 import belt.client.ServiceSummary;
 import belt.core.BeltException;
@@ -20,6 +12,14 @@ import belt.model.VersionedNames;
 import belt.model.state.StackReleases;
 import belt.operations.applications.bind.BindState;
 import belt.operations.applications.service.ResourceKind;
+import belt.operations.applications.stack.LiveStack;
+import belt.operations.applications.stack.StackProblem;
+import belt.operations.applications.stack.StackSpec;
+import belt.operations.applications.stack.plan.FileStep;
+import belt.operations.applications.stack.plan.FileVersions;
+import belt.operations.applications.stack.plan.ImageStep;
+import belt.operations.applications.stack.plan.StackPlan;
+import belt.operations.applications.stack.plan.StackStep;
 import belt.operations.workspace.invocation.Reporter;
 import java.util.ArrayList;
 import java.util.List;

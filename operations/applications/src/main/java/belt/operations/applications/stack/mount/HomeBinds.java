@@ -1,11 +1,11 @@
 package belt.operations.applications.stack.mount;
 
-import belt.operations.applications.stack.StackSpec;
-import belt.operations.applications.stack.LiveStack;
-import belt.operations.applications.stack.StackSource;
 import belt.client.ClusterClient;
 import belt.model.Mount;
 import belt.operations.applications.bind.Bind;
+import belt.operations.applications.stack.LiveStack;
+import belt.operations.applications.stack.StackSource;
+import belt.operations.applications.stack.StackSpec;
 import belt.operations.workspace.invocation.Reporter;
 import java.util.HashSet;
 import java.util.Map;

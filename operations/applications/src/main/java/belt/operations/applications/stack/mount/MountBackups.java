@@ -1,8 +1,5 @@
 package belt.operations.applications.stack.mount;
 
-import belt.operations.applications.stack.StackSpec;
-import belt.operations.applications.stack.ObjectName;
-import belt.operations.applications.service.BackupSpecs;
 import belt.core.BeltException;
 import belt.model.Mount;
 import belt.model.ProjectMount;
@@ -12,6 +9,9 @@ import belt.model.setting.BackupSettings;
 import belt.model.setting.Claims;
 import belt.model.setting.KeepPolicy;
 import belt.operations.applications.bind.Bind;
+import belt.operations.applications.service.BackupSpecs;
+import belt.operations.applications.stack.ObjectName;
+import belt.operations.applications.stack.StackSpec;
 import belt.operations.workspace.invocation.Reporter;
 import java.nio.file.Path;
 import java.util.Collection;

@@ -1,14 +1,14 @@
 package belt.operations.applications.stack.mount;
 
-import belt.operations.applications.stack.plan.ImageStep;
-import belt.operations.applications.stack.plan.StackRun;
-import belt.operations.applications.stack.plan.StackStep;
-import belt.operations.applications.stack.StackSpec;
-import belt.operations.applications.stack.plan.StackPlan;
 import belt.client.ClusterClient;
 import belt.core.StackLabel;
 import belt.operations.applications.bind.BindPlan;
 import belt.operations.applications.bind.BindState;
+import belt.operations.applications.stack.StackSpec;
+import belt.operations.applications.stack.plan.ImageStep;
+import belt.operations.applications.stack.plan.StackPlan;
+import belt.operations.applications.stack.plan.StackRun;
+import belt.operations.applications.stack.plan.StackStep;
 import belt.operations.workspace.invocation.Reporter;
 import java.util.ArrayList;
 import java.util.Map;

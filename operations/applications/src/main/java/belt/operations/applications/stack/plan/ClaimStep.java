@@ -1,6 +1,5 @@
 package belt.operations.applications.stack.plan;
 
-import belt.operations.applications.stack.VolumeState;
 import belt.client.ClaimSummary;
 import belt.client.ClusterClient;
 import belt.model.NodeId;
@@ -10,6 +9,7 @@ import belt.model.deploy.request.DeploymentStep;
 import belt.model.placement.VolumeGroup;
 import belt.model.preview.Preview;
 import belt.operations.applications.relocation.PlannedNode;
+import belt.operations.applications.stack.VolumeState;
 import belt.operations.workspace.plan.Phrase;
 import belt.operations.workspace.plan.PlannedChange;
 import java.util.List;

@@ -1,9 +1,9 @@
 package belt.operations.applications.stack.plan;
 
-import belt.operations.applications.stack.StackSpec;
 import belt.model.ServiceSpec;
 import belt.model.exposure.RouteComparison;
 import belt.operations.applications.service.Dependency;
+import belt.operations.applications.stack.StackSpec;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;

@@ -1,9 +1,5 @@
 package belt.operations.applications.stack.plan;
 
-import belt.operations.applications.stack.StackSpec;
-import belt.operations.applications.stack.LiveStack;
-import belt.operations.applications.stack.StackProblem;
-import belt.operations.applications.service.BackupSpecs;
 import belt.client.ClusterClient;
 import belt.client.ServiceSummary;
 import belt.client.SharedFile;
@@ -15,6 +11,10 @@ import belt.model.FileSpec;
 import belt.model.ServiceSpec;
 import belt.model.UpdateStatus;
 import belt.model.VersionedNames;
+import belt.operations.applications.service.BackupSpecs;
+import belt.operations.applications.stack.LiveStack;
+import belt.operations.applications.stack.StackProblem;
+import belt.operations.applications.stack.StackSpec;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;

@@ -1,12 +1,12 @@
 package belt.operations.applications.stack.plan;
 
-import belt.operations.applications.stack.image.TagRecorder;
 import belt.client.ServiceSummary;
 import belt.model.ServiceSpec;
 import belt.model.deploy.request.DeploymentStep;
 import belt.model.state.ImageTags;
 import belt.operations.applications.bind.BindImage;
 import belt.operations.applications.image.ServiceBuild;
+import belt.operations.applications.stack.image.TagRecorder;
 import belt.operations.workspace.plan.Phrase;
 import belt.operations.workspace.plan.PlannedChange;
 import java.util.HashSet;

@@ -2,13 +2,11 @@ package belt.operations.applications.stack.plan;
 
 import belt.model.Dialect;
 import belt.model.image.ImageName;
-import java.util.Set;
-
-import belt.operations.applications.stack.image.Images;
-import belt.operations.applications.stack.StackSpec;
 import belt.operations.applications.stack.LiveStack;
+import belt.operations.applications.stack.StackSpec;
+import belt.operations.applications.stack.image.Images;
 import belt.operations.applications.stack.image.KnownImages;
-import java.util.Map;
+import java.util.Set;
 
 /// Plans the inspection and recording of a stack's images.
 public final class ImageSteps {
@@ -27,9 +25,12 @@ public final class ImageSteps {
 
     /// The step that inspects the images of a resolved stack. An image whose volumes do not matter is skipped if a registry has just
     /// confirmed it.
-    public static ImageStep.InspectImages inspection(StackSpec stack, LiveStack live, Images.Resolve when) {
+    public static ImageStep.InspectImages inspection(
+            StackSpec stack, LiveStack live, Images.Resolve when) {
         return new ImageStep.InspectImages(
-                Images.names(stack, spec -> spec.dialect().has(Dialect.Rule.PERSISTENT_ANONYMOUS_VOLUMES)),
+                Images.names(
+                        stack,
+                        spec -> spec.dialect().has(Dialect.Rule.PERSISTENT_ANONYMOUS_VOLUMES)),
                 Images.names(
                         stack,
                         spec ->
@@ -43,7 +44,8 @@ public final class ImageSteps {
     /// The specs of a release already have their images' volumes, but a registry may have deleted the images since.
     public static ImageStep.InspectImages inspectionOfRelease(StackSpec release, LiveStack live) {
         return new ImageStep.InspectImages(
-                Set.of(), Images.names(release, spec -> Images.needsNewImage(release, live, spec)), Set.of());
+                Set.of(),
+                Images.names(release, spec -> Images.needsNewImage(release, live, spec)),
+                Set.of());
     }
-
 }

@@ -1,9 +1,9 @@
 package belt.operations.applications.stack.plan;
 
-import belt.operations.applications.stack.merge.Reconciler;
 import belt.client.NetworkSummary;
 import belt.model.NetworkSpec;
 import belt.net.Cidr;
+import belt.operations.applications.stack.merge.Reconciler;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

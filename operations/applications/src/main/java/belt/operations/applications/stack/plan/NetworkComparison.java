@@ -1,8 +1,5 @@
 package belt.operations.applications.stack.plan;
 
-import belt.operations.applications.stack.StackSpec;
-import belt.operations.applications.stack.LiveStack;
-import belt.operations.applications.stack.StackProblem;
 import belt.client.NetworkSummary;
 import belt.client.ServiceSummary;
 import belt.core.BeltException;
@@ -10,6 +7,9 @@ import belt.core.StackLabel;
 import belt.model.NetworkSpec;
 import belt.model.route.ProxyLabels;
 import belt.net.Cidr;
+import belt.operations.applications.stack.LiveStack;
+import belt.operations.applications.stack.StackProblem;
+import belt.operations.applications.stack.StackSpec;
 import belt.operations.workspace.plan.Phrase;
 import java.util.Collection;
 import java.util.Comparator;

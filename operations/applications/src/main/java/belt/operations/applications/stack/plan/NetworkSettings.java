@@ -1,10 +1,10 @@
 package belt.operations.applications.stack.plan;
 
-import belt.operations.applications.stack.merge.Reconciler;
 import belt.client.NetworkSummary;
 import belt.core.StackLabel;
 import belt.model.NetworkSpec;
 import belt.net.Cidr;
+import belt.operations.applications.stack.merge.Reconciler;
 import belt.operations.workspace.plan.Phrase;
 import belt.spec.json.SpecCodec;
 import java.util.ArrayList;

@@ -1,8 +1,5 @@
 package belt.operations.applications.stack.plan;
 
-import belt.operations.applications.stack.LiveStack;
-import belt.operations.applications.stack.image.KnownImages;
-import belt.operations.applications.service.BackupSpecs;
 import belt.client.ClaimSummary;
 import belt.client.ClusterClient;
 import belt.client.ServiceSummary;
@@ -14,6 +11,9 @@ import belt.model.ServiceSpec;
 import belt.model.TypedResource;
 import belt.model.image.AdoptedTag;
 import belt.model.state.StackReleases;
+import belt.operations.applications.service.BackupSpecs;
+import belt.operations.applications.stack.LiveStack;
+import belt.operations.applications.stack.image.KnownImages;
 import belt.operations.workspace.invocation.Reporter;
 import java.util.Comparator;
 import java.util.List;

@@ -1,11 +1,5 @@
 package belt.operations.applications.stack.plan;
 
-import belt.operations.applications.stack.image.PinnedImage;
-import belt.operations.applications.stack.merge.Reconciler;
-import belt.operations.applications.stack.StackSpec;
-import belt.operations.applications.stack.LiveStack;
-import belt.operations.applications.stack.image.KnownImages;
-import belt.operations.applications.stack.merge.Ownership;
 import belt.client.ClusterClient;
 import belt.client.NetworkSummary;
 import belt.client.ServiceSummary;
@@ -19,6 +13,12 @@ import belt.model.deploy.request.DeploymentRequest;
 import belt.model.state.Release;
 import belt.model.state.StackReleases;
 import belt.operations.applications.service.ServiceOutcome;
+import belt.operations.applications.stack.LiveStack;
+import belt.operations.applications.stack.StackSpec;
+import belt.operations.applications.stack.image.KnownImages;
+import belt.operations.applications.stack.image.PinnedImage;
+import belt.operations.applications.stack.merge.Ownership;
+import belt.operations.applications.stack.merge.Reconciler;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -111,7 +111,9 @@ public record ReleaseState(StackReleases stored, Release current, DeploymentRequ
     }
 
     private boolean has(ServiceSpec spec) {
-        return StackSpec.find(current.specs(), spec.name()).filter(live -> isSame(live, spec)).isPresent();
+        return StackSpec.find(current.specs(), spec.name())
+                .filter(live -> isSame(live, spec))
+                .isPresent();
     }
 
     /// The services that a plan creates, changes or removes. A restart is not a change.
@@ -134,7 +136,8 @@ public record ReleaseState(StackReleases stored, Release current, DeploymentRequ
     /// The current release, including the services that `compose down` has removed from it.
     public Release latest() {
         Release saved = stored.currentSaved() ? stored.earlier().getLast() : EMPTY.current;
-        Predicate<ServiceSpec> removed = spec -> StackSpec.find(current.specs(), spec.name()).isEmpty();
+        Predicate<ServiceSpec> removed =
+                spec -> StackSpec.find(current.specs(), spec.name()).isEmpty();
         var networks = new LinkedHashMap<String, NetworkSpec>();
         Stream.concat(saved.networks().stream(), current.networks().stream())
                 .forEach(network -> networks.put(network.name(), network));
@@ -146,7 +149,9 @@ public record ReleaseState(StackReleases stored, Release current, DeploymentRequ
                 Stream.concat(
                                 current.jobs().stream()
                                         .map(job ->
-                                                StackSpec.find(stored.skippedJobs().stream(), job.name())
+                                                StackSpec.find(
+                                                                stored.skippedJobs().stream(),
+                                                                job.name())
                                                         .orElse(job)),
                                 saved.jobs().stream().filter(removed))
                         .toList(),
@@ -156,7 +161,8 @@ public record ReleaseState(StackReleases stored, Release current, DeploymentRequ
                 Stream.concat(
                                 current.failed().stream(),
                                 saved.failed().stream()
-                                        .filter(name -> StackSpec.find(current.specs(), name).isEmpty()))
+                                        .filter(name ->
+                                                StackSpec.find(current.specs(), name).isEmpty()))
                         .toList(),
                 List.of());
     }
@@ -293,6 +299,9 @@ public record ReleaseState(StackReleases stored, Release current, DeploymentRequ
 
     /// The specs that tell which images the stack has used, the most recent first.
     public List<ServiceSpec> withKnownImages() {
-        return Stream.concat(history().stream().flatMap(Release::specs), stored().remembered().stream().filter(KnownImages::isResolved)).toList();
+        return Stream.concat(
+                        history().stream().flatMap(Release::specs),
+                        stored().remembered().stream().filter(KnownImages::isResolved))
+                .toList();
     }
 }

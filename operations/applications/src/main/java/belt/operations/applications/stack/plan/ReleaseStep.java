@@ -1,10 +1,5 @@
 package belt.operations.applications.stack.plan;
 
-import belt.operations.applications.stack.StackSpec;
-import belt.operations.applications.stack.LiveStack;
-import belt.operations.applications.stack.ProjectContext;
-import belt.operations.applications.stack.image.TagRecorder;
-import belt.operations.applications.service.BackupSpecs;
 import belt.client.ClusterClient;
 import belt.core.RandomId;
 import belt.model.Dialect;
@@ -14,6 +9,11 @@ import belt.model.deploy.request.DeploymentStep;
 import belt.model.state.Release;
 import belt.model.state.StackReleases;
 import belt.operations.access.api.SpecDiff;
+import belt.operations.applications.service.BackupSpecs;
+import belt.operations.applications.stack.LiveStack;
+import belt.operations.applications.stack.ProjectContext;
+import belt.operations.applications.stack.StackSpec;
+import belt.operations.applications.stack.image.TagRecorder;
 import belt.operations.workspace.plan.Phrase;
 import belt.operations.workspace.plan.PlannedChange;
 import java.util.List;

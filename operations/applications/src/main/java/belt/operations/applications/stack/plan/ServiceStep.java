@@ -1,12 +1,5 @@
 package belt.operations.applications.stack.plan;
 
-import belt.operations.applications.stack.merge.Reconciler;
-import belt.operations.applications.stack.StackSpec;
-import belt.operations.applications.stack.HostAccessPlan;
-import belt.operations.applications.stack.merge.PartialOwnership;
-import belt.operations.applications.stack.merge.ServicePhrases;
-import belt.operations.applications.stack.merge.Ownership;
-import belt.operations.applications.service.BackupSpecs;
 import belt.client.PublishedPort;
 import belt.client.ServiceSummary;
 import belt.model.ServiceId;
@@ -14,7 +7,14 @@ import belt.model.ServiceSpec;
 import belt.model.deploy.Expectation;
 import belt.model.deploy.request.DeploymentStep;
 import belt.operations.access.api.SpecDiff;
+import belt.operations.applications.service.BackupSpecs;
 import belt.operations.applications.service.Dependency;
+import belt.operations.applications.stack.HostAccessPlan;
+import belt.operations.applications.stack.StackSpec;
+import belt.operations.applications.stack.merge.Ownership;
+import belt.operations.applications.stack.merge.PartialOwnership;
+import belt.operations.applications.stack.merge.Reconciler;
+import belt.operations.applications.stack.merge.ServicePhrases;
 import belt.operations.workspace.plan.Phrase;
 import belt.operations.workspace.plan.PlannedChange;
 import java.util.List;

@@ -1,8 +1,5 @@
 package belt.operations.applications.stack.plan;
 
-import belt.operations.applications.stack.image.PinnedImage;
-import belt.operations.applications.stack.StackSpec;
-import belt.operations.applications.stack.LiveStack;
 import belt.client.ClusterClient;
 import belt.client.ServiceSummary;
 import belt.model.Platform;
@@ -10,6 +7,9 @@ import belt.model.ServiceSpec;
 import belt.model.image.ImageName;
 import belt.operations.applications.image.BuiltImages;
 import belt.operations.applications.image.ServiceBuild;
+import belt.operations.applications.stack.LiveStack;
+import belt.operations.applications.stack.StackSpec;
+import belt.operations.applications.stack.image.PinnedImage;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,13 +1,5 @@
 package belt.operations.applications.stack.plan;
 
-import belt.operations.applications.stack.merge.Reconciler;
-import belt.operations.applications.stack.StackSpec;
-import belt.operations.applications.stack.LiveStack;
-import belt.operations.applications.stack.Leftovers;
-import belt.operations.applications.stack.StackRoutes;
-import belt.operations.applications.stack.StackChecks;
-import belt.operations.applications.stack.merge.Ownership;
-import belt.operations.applications.stack.ObjectName;
 import belt.client.ServiceSummary;
 import belt.client.SharedFile;
 import belt.model.Dialect.Rule;
@@ -17,6 +9,14 @@ import belt.model.ServiceSpec;
 import belt.model.TaskSpec;
 import belt.model.exposure.RouteComparison;
 import belt.model.route.ProxyLabels;
+import belt.operations.applications.stack.Leftovers;
+import belt.operations.applications.stack.LiveStack;
+import belt.operations.applications.stack.ObjectName;
+import belt.operations.applications.stack.StackChecks;
+import belt.operations.applications.stack.StackRoutes;
+import belt.operations.applications.stack.StackSpec;
+import belt.operations.applications.stack.merge.Ownership;
+import belt.operations.applications.stack.merge.Reconciler;
 import belt.operations.workspace.plan.Phrase;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -178,9 +178,7 @@ record StackComparison(StackSpec wanted, LiveStack live, Leftovers leftovers) {
         StackChecks.requireSameMode(
                 wanted.source().place(ObjectName.service(spec.name())), before.spec(), spec);
         List<Phrase> differences = wanted.isPartial() ? result.changes() : result.lines();
-        if (moved
-                && (differences.isEmpty()
-                        || differences.equals(List.of(Reconciler.START)))) {
+        if (moved && (differences.isEmpty() || differences.equals(List.of(Reconciler.START)))) {
             differences = List.of(NetworkStep.ReplaceNetwork.MOVE);
         }
         if (differences.isEmpty() && before.isPausedByObstacle()) {

@@ -1,11 +1,5 @@
 package belt.operations.applications.stack.plan;
 
-import belt.operations.applications.stack.StackSpec;
-import belt.operations.applications.stack.LiveStack;
-import belt.operations.applications.stack.Leftovers;
-import belt.operations.applications.stack.merge.SpecHash;
-import belt.operations.applications.stack.StackChecks;
-import belt.operations.applications.service.BackupSpecs;
 import belt.client.ServiceSummary;
 import belt.core.BeltException;
 import belt.core.StackLabel;
@@ -17,14 +11,19 @@ import belt.model.exposure.RouteComparison;
 import belt.model.preview.Preview;
 import belt.operations.access.api.Apis;
 import belt.operations.applications.image.ServiceBuild;
+import belt.operations.applications.service.BackupSpecs;
 import belt.operations.applications.service.Dependency;
+import belt.operations.applications.stack.Leftovers;
+import belt.operations.applications.stack.LiveStack;
+import belt.operations.applications.stack.StackChecks;
+import belt.operations.applications.stack.StackSpec;
+import belt.operations.applications.stack.merge.SpecHash;
 import belt.operations.workspace.plan.Plan;
 import belt.operations.workspace.plan.PlannedChange;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -52,7 +51,9 @@ public record StackPlan(String stack, List<StackStep> steps) implements Plan<Sta
 
     public static StackPlan compare(StackSpec wanted, LiveStack live, Leftovers leftovers) {
         StackSpec marked =
-                leftovers == Leftovers.REMOVE_OWN ? wanted.withLabel(StackSpec.UP_MARK, "compose") : wanted;
+                leftovers == Leftovers.REMOVE_OWN
+                        ? wanted.withLabel(StackSpec.UP_MARK, "compose")
+                        : wanted;
         return new StackPlan(wanted.name(), new StackComparison(marked, live, leftovers).steps());
     }
 

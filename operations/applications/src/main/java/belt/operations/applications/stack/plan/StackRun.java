@@ -1,10 +1,5 @@
 package belt.operations.applications.stack.plan;
 
-import belt.operations.applications.stack.image.PinnedImage;
-import belt.operations.applications.stack.AnonymousVolumes;
-import belt.operations.applications.stack.image.Images;
-import belt.operations.applications.stack.StackSpec;
-import belt.operations.applications.stack.image.KnownImages;
 import belt.client.ClusterClient;
 import belt.client.Read;
 import belt.client.ServiceSummary;
@@ -37,6 +32,11 @@ import belt.operations.applications.image.ImageDelivery;
 import belt.operations.applications.image.ImageInspector;
 import belt.operations.applications.image.ServiceBuild;
 import belt.operations.applications.service.DeploymentProblem;
+import belt.operations.applications.stack.AnonymousVolumes;
+import belt.operations.applications.stack.StackSpec;
+import belt.operations.applications.stack.image.Images;
+import belt.operations.applications.stack.image.KnownImages;
+import belt.operations.applications.stack.image.PinnedImage;
 import belt.operations.workspace.invocation.Reporter;
 import java.util.ArrayList;
 import java.util.HashMap;

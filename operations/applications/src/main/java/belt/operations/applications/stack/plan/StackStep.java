@@ -1,10 +1,10 @@
 package belt.operations.applications.stack.plan;
 
-import belt.operations.applications.stack.StackSpec;
-import belt.operations.applications.stack.LiveStack;
-import belt.operations.applications.stack.StackChecks;
 import belt.model.ServiceSpec;
 import belt.model.deploy.request.DeploymentStep;
+import belt.operations.applications.stack.LiveStack;
+import belt.operations.applications.stack.StackChecks;
+import belt.operations.applications.stack.StackSpec;
 import belt.operations.workspace.plan.PlannedChange;
 import belt.operations.workspace.plan.Step;
 import belt.spec.json.SpecCodec;

@@ -1,17 +1,16 @@
 package belt.operations.applications.stack.planner;
 
-import belt.core.BeltException;
-
-import belt.operations.applications.stack.plan.StackRun;
-import belt.operations.applications.stack.image.Images;
-import belt.operations.applications.stack.StackSpec;
-import belt.operations.applications.stack.LiveStack;
-import belt.operations.applications.stack.image.KnownImages;
-import belt.operations.applications.stack.PullPolicy;
 import belt.client.ClusterClient;
+import belt.core.BeltException;
 import belt.model.ServiceSpec;
 import belt.operations.access.api.Apis;
 import belt.operations.applications.image.ImageInspector;
+import belt.operations.applications.stack.LiveStack;
+import belt.operations.applications.stack.PullPolicy;
+import belt.operations.applications.stack.StackSpec;
+import belt.operations.applications.stack.image.Images;
+import belt.operations.applications.stack.image.KnownImages;
+import belt.operations.applications.stack.plan.StackRun;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

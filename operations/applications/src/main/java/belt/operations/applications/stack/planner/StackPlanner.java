@@ -1,37 +1,36 @@
 package belt.operations.applications.stack.planner;
 
-import belt.core.BeltException;
-
-import belt.operations.applications.stack.mount.HomeBinds;
-import belt.operations.applications.stack.plan.ImageStep;
-import belt.operations.applications.stack.plan.ImageSteps;
-import belt.operations.applications.stack.plan.StackBuilds;
-import belt.operations.applications.stack.AnonymousVolumes;
-import belt.operations.applications.stack.mount.StackBinds;
-import belt.operations.applications.stack.plan.StackStep;
-import belt.operations.applications.stack.claim.ClaimPlan;
-import belt.operations.applications.stack.image.PublishedImages;
-import belt.operations.applications.stack.release.ReleasePlanning;
-import belt.operations.applications.stack.PortExposure;
-import belt.operations.applications.stack.VolumeState;
-import belt.operations.applications.stack.image.Images;
-import belt.operations.applications.stack.StackSpec;
-import belt.operations.applications.stack.LiveStack;
-import belt.operations.applications.stack.image.KnownImages;
-import belt.operations.applications.stack.ProjectContext;
-import belt.operations.applications.stack.Leftovers;
-import belt.operations.applications.stack.plan.ReleaseState;
-import belt.operations.applications.stack.StackChecks;
-import belt.operations.applications.stack.plan.ServiceStep;
-import belt.operations.applications.stack.plan.StackPlan;
-import belt.operations.applications.stack.plan.FileVersions;
 import belt.client.ClusterClient;
 import belt.client.ServiceSummary;
+import belt.core.BeltException;
 import belt.model.dns.DnsSettings;
 import belt.operations.applications.bind.AdoptedBinds;
 import belt.operations.applications.bind.BindState;
 import belt.operations.applications.relocation.PlannedNode;
 import belt.operations.applications.service.JobStart;
+import belt.operations.applications.stack.AnonymousVolumes;
+import belt.operations.applications.stack.Leftovers;
+import belt.operations.applications.stack.LiveStack;
+import belt.operations.applications.stack.PortExposure;
+import belt.operations.applications.stack.ProjectContext;
+import belt.operations.applications.stack.StackChecks;
+import belt.operations.applications.stack.StackSpec;
+import belt.operations.applications.stack.VolumeState;
+import belt.operations.applications.stack.claim.ClaimPlan;
+import belt.operations.applications.stack.image.Images;
+import belt.operations.applications.stack.image.KnownImages;
+import belt.operations.applications.stack.image.PublishedImages;
+import belt.operations.applications.stack.mount.HomeBinds;
+import belt.operations.applications.stack.mount.StackBinds;
+import belt.operations.applications.stack.plan.FileVersions;
+import belt.operations.applications.stack.plan.ImageStep;
+import belt.operations.applications.stack.plan.ImageSteps;
+import belt.operations.applications.stack.plan.ReleaseState;
+import belt.operations.applications.stack.plan.ServiceStep;
+import belt.operations.applications.stack.plan.StackBuilds;
+import belt.operations.applications.stack.plan.StackPlan;
+import belt.operations.applications.stack.plan.StackStep;
+import belt.operations.applications.stack.release.ReleasePlanning;
 import belt.operations.workspace.invocation.Reporter;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -141,8 +140,11 @@ public final class StackPlanner {
         StackPlan compared = StackPlan.compare(releases.stack(), live, options.leftovers());
         // Logins precede the services, because the plan may wait for one that cannot pull its
         // image.
-        var afterBuilds = new ArrayList<StackStep>(images.logins().refreshSteps(stack, live, ImageStep.RefreshLogin::new));
-        afterBuilds.addFirst(ImageSteps.inspection(pinned.mergedWith(live), live, options.resolve()));
+        var afterBuilds =
+                new ArrayList<StackStep>(
+                        images.logins().refreshSteps(stack, live, ImageStep.RefreshLogin::new));
+        afterBuilds.addFirst(
+                ImageSteps.inspection(pinned.mergedWith(live), live, options.resolve()));
         afterBuilds.add(ImageSteps.recording(pinned, known, pulled));
         return releases.addTo(
                 withReruns(manager, live, claims.addTo(releases.retaining(manager, compared))),
@@ -158,8 +160,7 @@ public final class StackPlanner {
     }
 
     private StackPlan planNewObjects(StackSpec stack, List<PlannedNode> nodes) {
-        Leftovers leftovers =
-                stack.isPartial() ? Leftovers.PRUNE : Leftovers.REMOVE_OWN;
+        Leftovers leftovers = stack.isPartial() ? Leftovers.PRUNE : Leftovers.REMOVE_OWN;
         StackChecks.checkOwn(stack, LiveStack.NOTHING, leftovers);
 
         ClaimPlan claims =
@@ -177,7 +178,8 @@ public final class StackPlanner {
                 .addTo(
                         new StackPlan(stack.name(), steps),
                         List.of(
-                                ImageSteps.inspection(stack, LiveStack.NOTHING, Images.Resolve.ALWAYS),
+                                ImageSteps.inspection(
+                                        stack, LiveStack.NOTHING, Images.Resolve.ALWAYS),
                                 ImageSteps.recording(
                                         stack,
                                         KnownImages.NONE,
@@ -185,10 +187,7 @@ public final class StackPlanner {
     }
 
     private ClaimPlan claims(
-            StackSpec stack,
-            VolumeState state,
-            Leftovers leftovers,
-            List<String> removedByCaller) {
+            StackSpec stack, VolumeState state, Leftovers leftovers, List<String> removedByCaller) {
         ClaimPlan claims =
                 ClaimPlan.of(stack, state, leftovers, removedByCaller, project.inactive());
         claims.notices().forEach(out::warnOnce);

@@ -1,16 +1,5 @@
 package belt.operations.applications.stack.release;
 
-import belt.operations.applications.stack.plan.ImageStep;
-import belt.operations.applications.stack.plan.StackStep;
-import belt.operations.applications.stack.plan.NetworkStep;
-import belt.operations.applications.stack.StackSpec;
-import belt.operations.applications.stack.LiveStack;
-import belt.operations.applications.stack.plan.ReleaseStep;
-import belt.operations.applications.stack.ProjectContext;
-import belt.operations.applications.stack.plan.ReleaseState;
-import belt.operations.applications.stack.plan.FileStep;
-import belt.operations.applications.stack.plan.StackPlan;
-import belt.operations.applications.stack.plan.FileVersions;
 import belt.client.ClusterClient;
 import belt.client.ServiceSummary;
 import belt.client.SharedFile;
@@ -21,6 +10,17 @@ import belt.model.state.Release;
 import belt.model.state.StackReleases;
 import belt.operations.applications.service.Dependency;
 import belt.operations.applications.service.ServiceOutcome;
+import belt.operations.applications.stack.LiveStack;
+import belt.operations.applications.stack.ProjectContext;
+import belt.operations.applications.stack.StackSpec;
+import belt.operations.applications.stack.plan.FileStep;
+import belt.operations.applications.stack.plan.FileVersions;
+import belt.operations.applications.stack.plan.ImageStep;
+import belt.operations.applications.stack.plan.NetworkStep;
+import belt.operations.applications.stack.plan.ReleaseState;
+import belt.operations.applications.stack.plan.ReleaseStep;
+import belt.operations.applications.stack.plan.StackPlan;
+import belt.operations.applications.stack.plan.StackStep;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -119,8 +119,7 @@ public record ReleasePlanning(
                                 after.specs(),
                                 skippedJobs.stream()
                                         .flatMap(job ->
-                                                StackSpec.find(
-                                                        state.current().specs(), job.name())
+                                                StackSpec.find(state.current().specs(), job.name())
                                                         .stream()))
                         .toList();
         return new StackPlan(

@@ -1,9 +1,5 @@
 package belt.operations.applications.stack.release;
 
-import belt.operations.applications.stack.claim.ClaimPlan;
-import belt.operations.applications.stack.image.ImageSecrets;
-import belt.operations.applications.stack.StackProblem;
-import belt.operations.applications.stack.plan.StackPlan;
 import belt.client.ClientProblem;
 import belt.client.ClusterClient;
 import belt.client.ServiceSummary;
@@ -12,6 +8,10 @@ import belt.core.BeltException;
 import belt.model.ServiceSpec;
 import belt.model.image.ClusterImage;
 import belt.model.image.ImageName;
+import belt.operations.applications.stack.StackProblem;
+import belt.operations.applications.stack.claim.ClaimPlan;
+import belt.operations.applications.stack.image.ImageSecrets;
+import belt.operations.applications.stack.plan.StackPlan;
 import belt.operations.workspace.invocation.Risk;
 import java.util.List;
 import java.util.Map;

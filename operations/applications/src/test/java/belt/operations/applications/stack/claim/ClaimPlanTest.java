@@ -1,10 +1,5 @@
 package belt.operations.applications.stack.claim;
 
-import belt.operations.applications.stack.plan.ClaimStep;
-import belt.operations.applications.stack.VolumeState;
-import belt.operations.applications.stack.StackSpec;
-import belt.operations.applications.stack.Leftovers;
-import belt.operations.applications.stack.StackProblem;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -18,6 +13,11 @@ import belt.operations.SilentEnvironment;
 import belt.operations.applications.compose.ComposeReader;
 import belt.operations.applications.compose.ProjectConverter;
 import belt.operations.applications.relocation.PlannedNode;
+import belt.operations.applications.stack.Leftovers;
+import belt.operations.applications.stack.StackProblem;
+import belt.operations.applications.stack.StackSpec;
+import belt.operations.applications.stack.VolumeState;
+import belt.operations.applications.stack.plan.ClaimStep;
 import belt.operations.workspace.invocation.Environment;
 import java.nio.file.Path;
 import java.util.List;
@@ -51,8 +51,7 @@ class ClaimPlanTest {
     }
 
     private ClaimPlan plan(String services, String volume, VolumeState state) {
-        return ClaimPlan.of(
-                stack(services, volume), state, Leftovers.KEEP, List.of(), Set.of());
+        return ClaimPlan.of(stack(services, volume), state, Leftovers.KEEP, List.of(), Set.of());
     }
 
     private static VolumeState running(Map<String, ServiceSpec> specs, String... copies) {
@@ -271,8 +270,7 @@ class ClaimPlanTest {
                           b: {image: x, volumes: ['dumps:/dumps']}
                         volumes: {data: {name: 'd{{.Task.Slot}}'}, dumps: {}}
                         """);
-        assertThatThrownBy(() ->
-                        ClaimPlan.of(stack, state, Leftovers.KEEP, List.of(), Set.of()))
+        assertThatThrownBy(() -> ClaimPlan.of(stack, state, Leftovers.KEEP, List.of(), Set.of()))
                 .hasMessageContainingAll("d1 is on n1", "d2 is on n2");
     }
 }

@@ -1,6 +1,5 @@
 package belt.operations.applications.stack.image;
 
-import belt.operations.applications.stack.StackSpec;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -9,6 +8,7 @@ import belt.core.Secret;
 import belt.operations.SilentEnvironment;
 import belt.operations.applications.compose.ComposeReader;
 import belt.operations.applications.compose.ProjectConverter;
+import belt.operations.applications.stack.StackSpec;
 import belt.operations.workspace.invocation.Environment;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

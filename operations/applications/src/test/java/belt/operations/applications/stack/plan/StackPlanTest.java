@@ -1,8 +1,5 @@
 package belt.operations.applications.stack.plan;
 
-import belt.operations.applications.stack.StackSpec;
-import belt.operations.applications.stack.LiveStack;
-import belt.operations.applications.stack.Leftovers;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -17,6 +14,9 @@ import belt.model.ServiceSpec;
 import belt.operations.SilentEnvironment;
 import belt.operations.applications.compose.ComposeReader;
 import belt.operations.applications.compose.ProjectConverter;
+import belt.operations.applications.stack.Leftovers;
+import belt.operations.applications.stack.LiveStack;
+import belt.operations.applications.stack.StackSpec;
 import belt.operations.workspace.invocation.Environment;
 import belt.operations.workspace.plan.PlannedChange;
 import belt.spec.ServiceDefaults;
@@ -121,8 +121,7 @@ class StackPlanTest {
 
     @Test
     void findsNothingToDoTheSecondTime() {
-        StackPlan plan =
-                StackPlan.of(wanted(SHOP), deployed(wanted(SHOP)), Leftovers.KEEP);
+        StackPlan plan = StackPlan.of(wanted(SHOP), deployed(wanted(SHOP)), Leftovers.KEEP);
         assertThat(PlannedChange.lines(plan.planned()))
                 .containsExactly(
                         "= network shop_default",
@@ -161,11 +160,7 @@ class StackPlanTest {
         StackSpec edited = wanted(file.formatted("internal: true, driver_opts: {encrypted: 'on'}"));
 
         List<String> lines =
-                StackPlan.of(edited, live, Leftovers.KEEP)
-                        .steps()
-                        .getFirst()
-                        .planned()
-                        .lines();
+                StackPlan.of(edited, live, Leftovers.KEEP).steps().getFirst().planned().lines();
 
         assertThat(lines.getFirst()).contains("~ network shop_back", "replace");
         assertThat(lines.stream().skip(1).map(String::strip))
@@ -182,22 +177,17 @@ class StackPlanTest {
         assertThat(plan(wanted(less), live))
                 .contains(
                         "= service shop_migrate  stays: not in the file, and --prune would remove it");
-        assertThat(
-                        PlannedChange.lines(
-                                StackPlan.of(wanted(less), live, Leftovers.PRUNE)
-                                        .planned()))
+        assertThat(PlannedChange.lines(StackPlan.of(wanted(less), live, Leftovers.PRUNE).planned()))
                 .contains("- service shop_migrate");
         assertThat(
                         PlannedChange.lines(
-                                StackPlan.of(wanted(less), live, Leftovers.REMOVE_OWN)
-                                        .planned()))
+                                StackPlan.of(wanted(less), live, Leftovers.REMOVE_OWN).planned()))
                 .contains("= service shop_migrate  stays: not in the file");
     }
 
     @Test
     void whatUpMadeUpTakesAway() {
-        StackPlan first =
-                StackPlan.of(wanted(SHOP), LiveStack.NOTHING, Leftovers.REMOVE_OWN);
+        StackPlan first = StackPlan.of(wanted(SHOP), LiveStack.NOTHING, Leftovers.REMOVE_OWN);
         assertThat(first.steps())
                 .filteredOn(ServiceStep.CreateService.class::isInstance)
                 .allMatch(step ->
@@ -206,7 +196,9 @@ class StackPlanTest {
                                 .labels()
                                 .containsKey(StackSpec.UP_MARK));
         StackSpec marked =
-                wanted(SHOP).withLabel(StackSpec.UP_MARK, "compose").withFiles(wanted(SHOP).files());
+                wanted(SHOP)
+                        .withLabel(StackSpec.UP_MARK, "compose")
+                        .withFiles(wanted(SHOP).files());
         LiveStack live = deployed(marked);
         assertThat(plan(wanted(SHOP), live)).allMatch(line -> line.startsWith("= "));
         assertThat(StackPlan.abandoned(live, "shop")).isEmpty();
