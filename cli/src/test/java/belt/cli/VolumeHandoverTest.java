@@ -123,7 +123,7 @@ class VolumeHandoverTest {
             throws IOException {
         try (var older = RawClient.connect(cluster.hosts().nodes().leader().socket())) {
             older.send(
-                    "PUT /belt/v1/claims/data?version=1 HTTP/1.1\r\nHost: node\r\nConnection: close\r\nContent-Length: 15\r\n\r\n{\"Moving\":true}");
+                    "PUT /belt/v1/claims/data?version=1 HTTP/1.1\r\nHost: node\r\nConnection: close\r\nContent-Type: application/json\r\nContent-Length: 15\r\n\r\n{\"Moving\":true}");
             assertThat(older.rest()).contains("too old to move or restore volumes");
         }
         assertOn(cluster, node);

@@ -45,12 +45,12 @@ public final class Exposures {
     /// @param networks those of the cluster before the change
     public static List<Finding> of(ServiceChanges changes, Collection<Network> networks) {
         var exposures = new Exposures(changes);
-        var findings = new ArrayList<Finding>();
+        var findings = new ArrayList<>(exposures.publicPorts());
         if (exposures.concernsEntrances()) {
             findings.addAll(exposures.missingRoutes());
             findings.addAll(exposures.entrances());
         }
-        findings.addAll(exposures.publicPorts());
+
         findings.addAll(exposures.metadata(networks));
         findings.addAll(exposures.openedNetworks(networks));
         return findings;
