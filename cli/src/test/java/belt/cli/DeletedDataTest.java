@@ -66,7 +66,7 @@ class DeletedDataTest {
             }
             assertThat(cluster.belt(Exit.REFUSED, "down").err).contains(DATA);
             assertThat(cluster.belt("compose down -v --plan").out)
-                    .contains("deleted from node2: volume wiki_pages (last backup " + SAVED);
+                    .contains("to be deleted from node2: volume wiki_pages (last backup " + SAVED);
 
             cluster.gate().reset();
             assertThat(cluster.belt(Exit.FAILED, "machine rm -y node2").err).contains("data-loss");

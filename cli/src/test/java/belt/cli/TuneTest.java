@@ -246,7 +246,7 @@ class TuneTest {
     private void theLeaderRefusesInvalidSettings() {
         var invalid = new KernelPolicy(true, 0, Map.of("../../etc/passwd", 1L));
         assertThatThrownBy(
-                        () -> KernelTuning.change(cluster.api(), each -> each.with(invalid, false)))
+                        () -> KernelTuning.store(cluster.api(), each -> each.with(invalid, false)))
                 .isInstanceOf(BeltException.InvalidInput.class);
     }
 }

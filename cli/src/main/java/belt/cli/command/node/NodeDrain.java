@@ -86,7 +86,7 @@ final class NodeDrain implements Command {
                                     "waiting for the tasks on "
                                             + NameRanges.abbreviate(names)
                                             + " to start on other nodes");
-                    try (var _ = call.interrupts().during(call.again())) {
+                    try (var _ = call.interrupts().during(again(call))) {
                         drain(
                                 call,
                                 clusterContext,
@@ -107,7 +107,11 @@ final class NodeDrain implements Command {
                 });
     }
 
-    private static void drain(
+    private String again(Call call) {
+        return call.has(moveVolumes) ? call.again("--move-volumes") : call.again();
+    }
+
+    private void drain(
             Call call,
             ClusterContext context,
             List<NodeSummary> nodes,
@@ -129,7 +133,7 @@ final class NodeDrain implements Command {
                                             claims.forDrain(reassignments)));
                 };
         OperationRecorder recorder =
-                membership.operationRecorder(call.again(), call.interrupts()::cancelled);
+                membership.operationRecorder(again(call), call.interrupts()::cancelled);
         if (moves.isEmpty()) {
             start.run(Progress.NONE);
             recorder.nothingLeft();

@@ -4,6 +4,7 @@ import belt.model.Service;
 import belt.model.ServiceSpec;
 import belt.model.Task;
 import belt.model.TaskId;
+import belt.model.UpdateOrder;
 import belt.model.placement.Requirements;
 import belt.model.preview.Finding;
 import belt.store.View;
@@ -107,6 +108,17 @@ final class NewTasks {
         return new Started(service, take(tried.size()), tried);
     }
 
+    private boolean interrupts(ServiceSpec spec) {
+        ServiceSpec old = before.get(spec.name());
+        return old != null
+                && runsNow(old)
+                && !old.job()
+                && (old.global() || old.replicas() > 0)
+                && !old.task().equals(spec.task())
+                && (spec.update() == null
+                        || spec.update().orderOrDefault() == UpdateOrder.STOP_FIRST);
+    }
+
     private long take(long tasks) {
         long taken = Math.min(tasks, Math.max(1, left));
         left -= taken;
@@ -126,12 +138,15 @@ final class NewTasks {
                 long count = pending.size() + each.count() - each.tried().size();
                 findings.add(
                         Finding.warning(
-                                "%d %s of service %s would stay pending: %s"
+                                "%d %s of service %s would stay pending: %s%s"
                                         .formatted(
                                                 count,
                                                 count == 1 ? "task" : "tasks",
                                                 each.service().spec().name(),
-                                                pending.getFirst().status().error())));
+                                                pending.getFirst().status().error(),
+                                                interrupts(each.service().spec())
+                                                        ? "; the update stops a current task before it tries the new one"
+                                                        : "")));
             }
         }
         return findings;

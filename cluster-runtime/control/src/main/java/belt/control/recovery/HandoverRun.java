@@ -54,7 +54,7 @@ record HandoverRun(
     private static final Duration STAGING_TIMEOUT = Duration.ofHours(1);
 
     /// After this time, the target is asked why it has not activated its copies.
-    private static final Duration USUAL_ACTIVATION = Duration.ofSeconds(10);
+    private static final Duration ACTIVATION_NOTICE = Duration.ofSeconds(10);
 
     /// The result of an order that the leader no longer waits for.
     private static final String ABANDONED = "the node has not responded";
@@ -430,7 +430,7 @@ record HandoverRun(
                                                 Kind.CHECK_ACTIVE, handover.target(), part.volume())
                                         .isEmpty())
                         .toList();
-        return unasked.isEmpty() || !hasPassed(USUAL_ACTIVATION, stored.meta().updatedAt())
+        return unasked.isEmpty() || !hasPassed(ACTIVATION_NOTICE, stored.meta().updatedAt())
                 ? List.of()
                 : put(orderOnTarget(handover, Kind.CHECK_ACTIVE, unasked));
     }

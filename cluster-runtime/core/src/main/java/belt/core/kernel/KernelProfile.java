@@ -13,7 +13,7 @@ public record KernelProfile(long neighbours) {
     public static final int TASKS_PER_NODE = 100;
 
     private static final long SMALLEST = 8192;
-    private static final long LARGEST = 1L << 30;
+    private static final long MAX_ENTRIES = 1L << 30;
 
     public static KernelProfile of(long nodes, long tasks) {
         return holding(nodes + Math.max(tasks, nodes * TASKS_PER_NODE));
@@ -22,7 +22,7 @@ public record KernelProfile(long neighbours) {
     /// The table is at most half full with these peers. Its size is a power of two, so that it rarely changes.
     public static KernelProfile holding(long peers) {
         long power = SMALLEST;
-        while (power < 2 * peers && power < LARGEST) {
+        while (power < 2 * peers && power < MAX_ENTRIES) {
             power <<= 1;
         }
         return new KernelProfile(power);

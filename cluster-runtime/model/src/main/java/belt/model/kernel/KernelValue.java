@@ -36,7 +36,11 @@ public record KernelValue(
     /// Why a value {@link #isRejected}.
     public String describeRejection() {
         return switch (state) {
-            case OF_HOST -> key + " can be set to " + wanted + " only on the machine's host";
+            case OF_HOST ->
+                    key
+                            + " can be set to "
+                            + wanted
+                            + " only on the machine's host, if its kernel has it";
             case MISSING -> key + " is not a numeric setting of the kernel";
             case GOOD, DIFFERS, REFUSED ->
                     "the kernel refuses " + key + " = " + wanted + " and keeps " + now;

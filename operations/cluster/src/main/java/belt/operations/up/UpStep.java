@@ -222,7 +222,7 @@ public sealed interface UpStep extends Step<UpTarget> {
 
         @Override
         public void execute(UpTarget target) throws InterruptedException {
-            KernelTuning.change(
+            KernelTuning.store(
                     target.apis().manager().client(), stored -> stored.with(policy, fromFile));
         }
     }

@@ -105,7 +105,7 @@ public record DiskContents(ClusterState cluster, Apis apis) {
                         .filter(each ->
                                 each.kind() != StoredData.Kind.RETAINED
                                         && volumes.contains(each.name()))
-                        .map(each -> "deleted from " + each.node() + ": " + each.describe())
+                        .map(each -> "to be deleted from " + each.node() + ": " + each.describe())
                         .toList();
     }
 

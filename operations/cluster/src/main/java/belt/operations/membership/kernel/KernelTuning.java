@@ -92,7 +92,7 @@ public final class KernelTuning {
     }
 
     /// @return the revision that is now stored
-    public static long change(ClusterClient manager, UnaryOperator<KernelSettings> edit) {
+    public static long store(ClusterClient manager, UnaryOperator<KernelSettings> edit) {
         return manager.resources()
                 .change(
                         KernelSettings.KIND,
@@ -109,7 +109,7 @@ public final class KernelTuning {
         var revision = new AtomicLong();
         apis.changeThroughElections(
                 "the managers have the kernel settings",
-                manager -> revision.set(change(manager, plan::applyTo)));
+                manager -> revision.set(store(manager, plan::applyTo)));
         var answering = new HashMap<>(plan.nodes());
         answering.keySet().removeAll(OutcomeSummary.failed(plan.previews()));
         Map<String, Outcome<KernelStatus>> results =

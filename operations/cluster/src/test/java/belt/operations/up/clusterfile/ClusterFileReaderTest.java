@@ -45,7 +45,7 @@ class ClusterFileReaderTest {
                                                         new PublishedPort(8080, 80, "tcp", false)
                                                                 .config())),
                                 Set.of("image", "replicas", "ports"),
-                                "../examples/quickstart.yaml:17:5"));
+                                "../../examples/quickstart.yaml:17:5"));
     }
 
     @Test
