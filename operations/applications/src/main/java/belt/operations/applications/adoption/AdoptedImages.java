@@ -48,8 +48,10 @@ record AdoptedImages(Map<String, BuiltImages.Built> byService) {
                             ImageDelivery.nameFor(written).repository(),
                             AdoptedTag.of(digest, pulled),
                             digest);
-            // Without a task that uses it, a worker removes the image as soon as a manager has it.
-            manager.images().lend(source.id(), digest);
+            if (!source.manager()) {
+                // Without a task that uses it, a worker removes the image once a manager has it.
+                manager.images().lend(source.id(), digest);
+            }
             try {
                 manager.images().tag(image, _ -> {});
             } catch (BeltException.OperationFailed e) {
@@ -127,6 +129,9 @@ record AdoptedImages(Map<String, BuiltImages.Built> byService) {
 
     /// Makes the images count as the results of the current sources, so that only an edit causes a build.
     Stream<DeploymentStep> naming(ClusterClient manager, StackSpec spec) {
+        if (spec.source().builds().isEmpty()) {
+            return Stream.empty();
+        }
         var images = new BuiltImages(manager);
         return spec.source().builds().entrySet().stream()
                 .flatMap(build ->
