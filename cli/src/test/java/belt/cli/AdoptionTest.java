@@ -369,6 +369,7 @@ class AdoptionTest {
     }
 
     @Test
+    @Tag("full")
     void keepsTheOnlyContainersIfAResumedAdoptionFailsWhileTheNodeIsSilent() throws IOException {
         server.containers = List.of();
         write(PROJECT.replace(", volumes: [\"./uploads:/uploads\"]", ""));

@@ -39,6 +39,7 @@ class DeadDatabaseNodeTest {
     }
 
     @Test
+    @Tag("full")
     void theOtherServicesAreUpdatedAndRolledBack() throws Exception {
         try (var cluster = HostedCluster.start(3, "swarm join node1 'node[2:3]'")) {
             Files.writeString(cluster.folder().resolve("belt.yaml"), CLUSTER_FILE);

@@ -23,6 +23,7 @@ class ReturningNodeTest {
     private static final String ROTATE = "cluster rotate-keys operator-ca node-ca";
 
     @Test
+    @Tag("full")
     void catchesUpOnTwoRotationsOfBothCas() throws Exception {
         try (var cluster = HostedCluster.start(3, "swarm join node1 'node[2:3]'")) {
             TestNode away = cluster.hosts().nodes().node("node3");
@@ -118,6 +119,7 @@ class ReturningNodeTest {
     }
 
     @Test
+    @Tag("full")
     void upReportsThatItReadmitsAWorker() throws Exception {
         try (var cluster = HostedCluster.start(2, "swarm join node1 node2")) {
             TestNode away = cluster.hosts().nodes().node("node2");

@@ -114,6 +114,7 @@ class RoleTableTest {
     }
 
     @Test
+    @Tag("full")
     void failing() throws IOException {
         check("failing", true);
     }

@@ -43,7 +43,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// A deployment's wait, `belt why`, the dashboard and alerts name the same cause.
-@Tag("slow")
+@Tag("full")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ServiceVerdictTest {
     private final AtomicLong skippedSeconds = new AtomicLong();

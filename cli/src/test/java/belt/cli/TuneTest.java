@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// `belt tune` and the key `kernel` on real daemons, whose kernels are directories.
-@Tag("slow")
+@Tag("full")
 class TuneTest {
     private static final String BACKLOG = "net.core.somaxconn";
     private static final String MAPS = "vm.max_map_count";
@@ -71,7 +71,6 @@ class TuneTest {
     }
 
     @Test
-    @Tag("full")
     void nodesFollowTheClustersSettings() throws Exception {
         up("");
         cluster.await(
