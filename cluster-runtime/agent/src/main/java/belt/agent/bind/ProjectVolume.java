@@ -77,12 +77,15 @@ record ProjectVolume(Path data, Layers layers, InstantSource clock) {
             var conflicts = new ArrayList<FileConflict>();
             var originals = new HashMap<String, String>();
             var base = new ArrayList<TreeEntry>();
+            var adopted = new ArrayList<BindStatus.Copy>();
             for (TreeEntry entry : staging.entries()) {
                 if (tree.content(entry.path()).equals(entry.content())) {
                     originals.put(entry.path(), ANY_CHECKOUT);
                     if (!entry.isDirectory() && databases.find(entry.path()).isPresent()) {
-                        continue; // As part of the base, it would count as unused and could be
-                        // replaced.
+                        // As part of the base, it would count as unused and could be replaced.
+                        adopted.add(
+                                new BindStatus.Copy(entry.path(), entry.content(), ANY_CHECKOUT));
+                        continue;
                     }
                 } else if (conflicts.size() < FileConflict.MAX_REPORTED) {
                     conflicts.add(new FileConflict(entry.path(), "", true));
@@ -91,7 +94,8 @@ record ProjectVolume(Path data, Layers layers, InstantSource clock) {
             }
             ConflictFile.write(data, conflicts);
             Shipped shipped = first(mount, user, base);
-            return shipped.withHistory(shipped.history().withCopiedBack(originals));
+            return shipped.withHistory(
+                    shipped.history().withCopiedBack(originals).withSeen(adopted));
         }
     }
 
@@ -141,6 +145,7 @@ record ProjectVolume(Path data, Layers layers, InstantSource clock) {
             ConflictFile.write(
                     data,
                     result.conflicts().stream()
+                            .filter(each -> !isAsAdopted(each.path(), history, staging.entries()))
                             .map(each ->
                                     new FileConflict(
                                             each.path(), each.copy(), stale.contains(each.path())))
@@ -156,6 +161,27 @@ record ProjectVolume(Path data, Layers layers, InstantSource clock) {
             return last.withHistory(history.withVersion(mount, paths, added))
                     .startedBy(user, mount, List.copyOf(base.values()));
         }
+    }
+
+    /// Whether the checkout still has a database as it was at the adoption, so that there is no edit to apply.
+    private static boolean isAsAdopted(
+            String database, ShipmentHistory history, List<TreeEntry> staged) {
+        List<TreeEntry> files =
+                staged.stream()
+                        .filter(entry ->
+                                !entry.isDirectory()
+                                        && (Databases.parts(database).contains(entry.path())
+                                                || entry.path().startsWith(database + "/")))
+                        .toList();
+        return !files.isEmpty()
+                && files.stream()
+                        .allMatch(entry ->
+                                history.seen()
+                                        .contains(
+                                                new BindStatus.Copy(
+                                                        entry.path(),
+                                                        entry.content(),
+                                                        ANY_CHECKOUT)));
     }
 
     /// The files of which a checkout has an unedited version from before another checkout copied a container's.

@@ -553,6 +553,23 @@ class ProjectVolumeTest {
     }
 
     @Test
+    void anAdoptedDatabaseConflictsOnlyIfTheCheckoutEditsIt() throws Exception {
+        Path database = Files.createDirectory(content).resolve("app.db");
+        Files.writeString(database, SQLITE + "adopted");
+        start("web", layers.add("", "/app.db=" + SQLITE + "adopted", "/page=1"), false);
+
+        start("web", layers.add("", "/app.db=" + SQLITE + "adopted", "/page=2"), false);
+        assertThat(ConflictFile.read(data)).isEmpty();
+        Files.writeString(database, SQLITE + "used");
+        start("web", layers.add("", "/app.db=" + SQLITE + "adopted", "/page=3"), false);
+        assertThat(ConflictFile.read(data)).isEmpty();
+        start("web", layers.add("", "/app.db=" + SQLITE + "edited", "/page=3"), false);
+
+        assertThat(ConflictFile.read(data)).singleElement().matches(FileConflict::isLostEdit);
+        assertThat(database).hasContent(SQLITE + "used");
+    }
+
+    @Test
     void reportsTheRemovalOfManyFiles() throws Exception {
         start("web", layers.add(" /a= /b= /c= /d= /e= /f= /g= /h= /i= /j=".split(" ")), false);
         start("web", layers.add(""), false);
