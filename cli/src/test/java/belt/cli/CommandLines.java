@@ -185,6 +185,8 @@ final class CommandLines {
                     service rollback --detach web
                     service rm web
                     secret create word shop.yaml
+                    secret set --detach -p shop TOKEN --from-file shop.yaml
+                    secret import --detach -p shop shop.env
                     secret rm spare
                     config create page shop.yaml
                     config rm spare

@@ -140,7 +140,8 @@ final class PlanWorld implements AutoCloseable {
         write(folder, "pulled/compose.yaml", "services: {api: {image: registry.test/api}}\n");
         write(folder, "built/compose.yaml", "services: {api: {build: .}}\n");
         write(folder, "built/Dockerfile", "FROM hello\n");
-        write(folder, "play.yaml", PLAY);
+        write(folder, "shop.env", "TOKEN=first\n");
+write(folder, "play.yaml", PLAY);
         write(folder, "dm/machines/mg0/config.json", CONFIG);
         write(folder, "old/.belt/swarm2k/config.yml", "fake: {}\n");
         write(folder, "old/.belt/swarm2k/active", "host: mg0\n");

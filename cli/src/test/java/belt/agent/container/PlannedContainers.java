@@ -1,5 +1,7 @@
 package belt.agent.container;
 
+import belt.model.SecretValues;
+
 import belt.agent.task.TaskTemplate;
 import belt.agent.task.TaskWork;
 import belt.engine.NewContainer;
@@ -35,6 +37,6 @@ public final class PlannedContainers {
                                             network.spec().internal())));
         }
         return plan.container(
-                new TaskTemplate(work).filledSpec(), plan.files(Path.of("/files")), places);
+                new TaskTemplate(work).filledSpec(), plan.files(Path.of("/files")), places, SecretValues.NONE);
     }
 }

@@ -36,7 +36,7 @@ public final class ContainerFeatures {
                         components.stream(), Stream.of(TaskOption.values()).map(TaskOption::word));
         return Stream.concat(
                         ofSpecs.stream(),
-                        Stream.of(RunState.FEATURE, FileIndex.FEATURE, DeploymentRequest.FEATURE))
+                        Stream.of(RunState.FEATURE, FileIndex.FEATURE, SecretReferences.FEATURE, DeploymentRequest.FEATURE))
                 .toList();
     }
 
@@ -49,7 +49,10 @@ public final class ContainerFeatures {
                                         !Objects.equals(
                                                 value(component, spec), value(component, unset))),
                         spec.taskOptions().stream());
-        for (ProjectMount mount : spec.projectMounts()) {
+        if (SecretReferences.applyTo(spec)) {
+features = Stream.concat(features.stream(), Stream.of(SecretReferences.FEATURE)).toList();
+}
+for (ProjectMount mount : spec.projectMounts()) {
             if (FileIndex.isPacked(mount.image())) {
                 return Stream.concat(features.stream(), Stream.of(FileIndex.FEATURE)).toList();
             }

@@ -9,6 +9,9 @@ public sealed interface Edit {
     /// The kind of a change to a section of the cluster file, such as `dns`. Its values are not kept.
     String SETTINGS = "settings";
 
+    /// The kind of a change of a stored secret, whose name is `PROJECT/NAME`.
+    String STORED_SECRET = "stored-secret";
+
     record OfService(ServiceId id, @Nullable ServiceSpec before, @Nullable ServiceSpec after)
             implements Edit {}
 

@@ -1,5 +1,9 @@
 package belt.cli.command.compose;
 
+import belt.core.BeltException;
+import belt.operations.applications.compose.ComposeProblem;
+import belt.model.SecretReferences;
+
 import belt.cli.command.Call;
 import belt.cli.command.Command;
 import belt.cli.command.Exit;
@@ -102,7 +106,10 @@ final class ComposeBuild implements Command {
             String[] parts = argument.split("=", 2);
             Optional<String> value =
                     parts.length == 2 ? Optional.of(parts[1]) : compose.variables().apply(argument);
-            value.ifPresent(text -> values.put(parts[0], text));
+            if (value.filter(text -> !SecretReferences.in(text).isEmpty()).isPresent()) {
+throw new BeltException.InvalidInput(ComposeProblem.STORED_SECRET, "--build-arg " + parts[0] + " cannot use a stored secret");
+}
+value.ifPresent(text -> values.put(parts[0], text));
         }
         return new BuildOptions(
                 file.target(),

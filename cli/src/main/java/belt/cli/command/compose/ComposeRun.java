@@ -120,7 +120,8 @@ final class ComposeRun implements Command {
                         false,
                         compose -> {
                             directory.set(compose.directory().toAbsolutePath().normalize());
-                            local.addAll(override(call, compose));
+                            local.clear();
+local.addAll(override(call, compose));
                         });
         String service = planned.project().spec().serviceName(call.argument(0));
         boolean attached = !call.has(process.detach);

@@ -1,5 +1,7 @@
 package belt.cli.command.compose;
 
+import belt.operations.applications.compose.Reading;
+
 import belt.cli.command.Call;
 import belt.cli.command.Globals;
 import belt.cli.command.Opt;
@@ -74,7 +76,7 @@ final class DeployOptions {
 
     /// @param targets the services on the command line
     /// @param recreate whether they, or all if there are none, get new containers even if nothing has changed
-    /// @param overrides applies the command line to the files
+    /// @param overrides applies the command line to the files; may be called twice
     Planned plan(
             Call call,
             ProjectOptions project,
@@ -82,28 +84,15 @@ final class DeployOptions {
             boolean recreate,
             Consumer<Compose> overrides)
             throws InterruptedException {
-        Compose compose;
-        Application application;
-        ClusterClient manager;
-        try (var connection = new EarlyConnection(call, project)) {
-            compose = project.readStrictly(call, targets);
-            overrides.accept(compose);
-            compose.notices().forEach(call.out()::warn);
-            if (compose.services().isEmpty()) {
-                throw new BeltException.InvalidInput(
-                                CliProblem.BAD_ARGUMENTS,
-                                "no service is selected: all have profiles that are not enabled")
-                        .withRemedy("belt compose up --profile NAME");
-            }
-            application =
-                    Application.read(
-                            project.environment(call),
-                            call.out(),
-                            compose.name(),
-                            compose,
-                            call.has(registryAuth));
-            manager = connection.await();
-        }
+Application application;
+ClusterClient manager;
+try (var connection = new EarlyConnection(call, project)) {
+application = Reading.of(stored -> read(call, project, project.readStrictly(call, targets, stored), overrides),
+() -> Reading.storedNames(connection.await(), project.name(call)));
+application.compose().notices().forEach(call.out()::warn);
+manager = connection.await();
+}
+Compose compose = application.compose();
         if (call.has(build)) {
             application = application.withSpec(PublishedImages.ignore(application.spec()));
         } else if (forbidsBuilds(call)) {
@@ -151,7 +140,16 @@ final class DeployOptions {
         return new Planned(application, plan);
     }
 
-    /// The policies of the selected services. The registries of the others must not fail the command.
+    private Application read(Call call, ProjectOptions project, Compose compose, Consumer<Compose> overrides) throws InterruptedException {
+overrides.accept(compose);
+if (compose.services().isEmpty()) {
+throw new BeltException.InvalidInput(CliProblem.BAD_ARGUMENTS, "no service is selected: all have profiles that are not enabled")
+.withRemedy("belt compose up --profile NAME");
+}
+return Application.read(project.environment(call), call.out(), compose.name(), compose, call.has(registryAuth));
+}
+
+/// The policies of the selected services. The registries of the others must not fail the command.
     private Map<String, PullPolicy> pulls(Call call, StackSpec spec, List<String> targets) {
         Set<String> selected = selected(call, spec, targets);
         var pulls = new HashMap<String, PullPolicy>();

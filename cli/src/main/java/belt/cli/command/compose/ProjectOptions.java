@@ -1,5 +1,11 @@
 package belt.cli.command.compose;
 
+import java.util.Map;
+import belt.operations.applications.compose.ProjectConverter;
+import belt.operations.applications.compose.Reading;
+import belt.model.SecretReferences;
+import belt.operations.applications.compose.StoredNames;
+
 import belt.cli.command.Call;
 import belt.cli.command.Opt;
 import belt.cli.command.Spec;
@@ -24,7 +30,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// The options that select a project. They are accepted before and after the subcommand.
-final class ProjectOptions {
+public final class ProjectOptions {
     private final Opt<List<String>> files;
     private final Opt<String> name;
     private final Opt<List<String>> profiles =
@@ -39,8 +45,7 @@ final class ProjectOptions {
     /// Kept, because standard input can be read only once.
     private @Nullable ProjectReader reader;
 
-    ProjectOptions() {
-        this("-f, --file", "-p, --project-name");
+    public ProjectOptions() { this("-f, --file", "-p, --project-name");
     }
 
     /// For a subcommand that has its own `-f` or `-p`.
@@ -51,12 +56,19 @@ final class ProjectOptions {
         name = Opt.text(projectNames, "NAME").help("project name, also used as the stack name");
     }
 
-    Spec addTo(Spec spec) {
-        return spec.options(files, name, profiles, envFiles, directory);
-    }
+    public Spec addTo(Spec spec) { return spec.options(files, name, profiles, envFiles, directory); }
+
+/// For a command that needs only the project's name.
+public Spec addNameTo(Spec spec) {
+return spec.options(name);
+}
+
+public boolean isNamed(Call call) {
+return call.given(name);
+}
 
     /// Needs no file if the name is given.
-    String name(Call call) {
+    public String name(Call call) {
         return environment(call)
                 .variable(ProjectReader.NAME_VARIABLE)
                 .map(ProjectReader::requireName)
@@ -95,17 +107,36 @@ final class ProjectOptions {
     }
 
     /// @param targets the services on the command line
-    Compose read(Call call, List<String> targets) {
-        return reader(call).read(targets);
-    }
+    Compose read(Call call, List<String> targets) throws InterruptedException { return Reading.of(stored -> reader(call).read(targets, stored), () -> storedNames(call)); }
 
     /// See {@link ProjectReader#readStrictly}.
-    Compose readStrictly(Call call, List<String> targets) {
-        return reader(call).readStrictly(targets);
-    }
+    Compose readStrictly(Call call, List<String> targets) throws InterruptedException { return Reading.of(stored -> readStrictly(call, targets, stored), () -> storedNames(call)); }
+
+Compose readStrictly(Call call, List<String> targets, StoredNames stored) { return reader(call).readStrictly(targets, stored); }
+
+private Set<String> storedNames(Call call) throws InterruptedException {
+return Reading.storedNames(call.apis().recentManager(), name(call));
+}
+
+/// Reads and converts the project's files , if there are files.
+///
+/// @param variables have values in addition to those of the operator
+/// @throws BeltException.InvalidInput if they cannot be deployed with these stored secrets
+public void tryWith(Call call, StoredNames stored, Map<String, String> variables) {
+Environment environment = environment(call).with(ProjectReader.NAME_VARIABLE, name(call));
+for (Map.Entry<String, String> each : variables.entrySet()) {
+if (SecretReferences.isStorable(each.getKey())) {
+environment = environment.with(each.getKey(), each.getValue());
+}
+}
+Optional<ComposeFiles> found = ComposeFiles.find(request(call), environment);
+if (found.isPresent()) {
+ProjectConverter.convert(name(call), new ProjectReader(found.get(), environment).read(List.of(), stored), environment);
+}
+}
 
     /// For subcommands that change the project or run something in it.
-    void requireUnambiguousCluster(Call call) {
+    public void requireUnambiguousCluster(Call call) {
         ProjectCluster.requireUnambiguous(
                 call,
                 () ->
@@ -128,7 +159,7 @@ final class ProjectOptions {
             if (isNameOnly(call)) {
                 throw e;
             }
-            read(call, call.arguments()); // rejects unknown names
+            reader(call).read(call.arguments(), StoredNames.atLeast(Set.of())); // rejects unknown names
             return deployed.services(manager, List.of()).stream()
                     .filter(each -> call.arguments().contains(deployed.key(each)))
                     .toList();

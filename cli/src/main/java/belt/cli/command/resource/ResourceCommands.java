@@ -7,11 +7,11 @@ import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/// `belt secret`, `belt config` and `belt network`, each with the same four verbs.
+/// `belt secret`, `belt config` and `belt network`, each with the same four verbs, and the commands for stored secrets.
 public final class ResourceCommands implements Catalog {
     private static final List<String> NAMES =
             List.of(
-                    "secret create",
+                    "secret set", "secret import", "secret create",
                     "secret ls",
                     "secret inspect",
                     "secret rm",
@@ -37,7 +37,9 @@ public final class ResourceCommands implements Catalog {
         String[] words = name.split(" ", 2);
         ResourceKind kind = ResourceKind.valueOf(words[0].toUpperCase(Locale.ROOT));
         return switch (words[1]) {
-            case "ls" -> new ResourceLs(kind);
+            case "set" -> new SecretSet();
+case "import" -> new SecretImport();
+case "ls" -> new ResourceLs(kind);
             case "inspect" -> new ResourceInspect(kind);
             case "rm" -> new ResourceRm(kind);
             default -> kind.file().<Command>map(FileCreate::new).orElseGet(NetworkCreate::new);

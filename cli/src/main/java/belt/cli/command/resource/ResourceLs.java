@@ -26,7 +26,8 @@ final class ResourceLs implements Command {
     private final Opt<String> format =
             Opt.text("--format", "TEMPLATE")
                     .help("Docker-style format: json, table … or a template such as {{.Name}}");
-    private final ResourceKind kind;
+    private final StoredSecrets stored = new StoredSecrets();
+private final ResourceKind kind;
 
     ResourceLs(ResourceKind kind) {
         this.kind = kind;
@@ -35,16 +36,18 @@ final class ResourceLs implements Command {
     @Override
     public Spec spec() {
         String name = kind.word() + " ls";
-        return Spec.of(Spec.Group.SERVICES, name, "List the " + kind.word() + "s in the cluster")
+        Spec spec = Spec.of(Spec.Group.SERVICES, name, "List the " + kind.word() + "s in the cluster")
                 .options(format, Globals.WATCH)
                 .example("belt " + name, "show which services use each one")
                 .example("belt " + name + " -o json", "print JSON")
                 .unrecorded();
+return kind == ResourceKind.SECRET ? stored.addTo(spec).example("belt secret ls -p shop", "list the stored secrets of a project") : spec;
     }
 
     @Override
     public int run(Call call) throws InterruptedException {
-        ClusterClient client = call.apis().manager().client();
+        if (stored.areSelected(call)) { return stored.list(call, call.find(format)); }
+ClusterClient client = call.apis().manager().client();
         List<ServiceResource> all = kind.list(client);
         View<ServiceResource> view = view(client.services().list());
         call.find(format)

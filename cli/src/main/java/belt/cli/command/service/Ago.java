@@ -3,11 +3,11 @@ package belt.cli.command.service;
 import java.time.Duration;
 
 /// How long ago something was, in docker's words.
-final class Ago {
+public final class Ago {
     private Ago() {}
 
     /// `3 minutes`, `About an hour`.
-    static String text(Duration time) {
+    public static String text(Duration time) {
         long seconds = Math.max(0, time.toSeconds());
         long hours = Math.round(seconds / 3600.0);
         if (seconds < 1) {

@@ -1,5 +1,7 @@
 package belt.cli.command.stack;
 
+import belt.model.state.StoredSecret;
+
 import belt.client.Read;
 import belt.client.SharedFile;
 import belt.model.state.ImageTags;
@@ -25,6 +27,7 @@ public final class PlanningReads {
                 Read.RESERVED_PORTS,
                 Read.resources(ImageTags.KIND, ImageTags.NAME),
                 Read.resources(OpenAdoption.KIND, stack),
+Read.resources(StoredSecret.KIND, StoredSecret.prefix(stack)),
                 Read.resources(StackReleases.KIND, stack));
     }
 }

@@ -1,5 +1,8 @@
 package belt.cli.command.up;
 
+import belt.operations.workspace.invocation.Invocation;
+import belt.operations.applications.compose.Reading;
+
 import belt.cli.command.Call;
 import belt.cli.command.Command;
 import belt.cli.command.Exit;
@@ -90,12 +93,7 @@ final class Up implements Command {
         }
         UnusedOptions.requireKnownHost(call);
         List<ProviderType> needs = FileProviders.of(call, file);
-        ComposePart compose =
-                ComposePart.of(
-                        call.invocation().environment(),
-                        call.invocation().out(),
-                        file,
-                        call.has(registryAuth));
+        ComposePart compose = readProject(call, file);
 
         for (ClusterFile.Service service : file.services()) {
             if (service.wanted().env().stream().anyMatch(each -> each.contains("${"))) {
@@ -158,7 +156,16 @@ final class Up implements Command {
         return Exit.DONE;
     }
 
-    private static void awaitServices(
+    private ComposePart readProject(Call call, ClusterFile file) throws InterruptedException {
+Invocation invocation = call.invocation();
+if (!call.workspace().clusters().contains(file.name())) {
+return ComposePart.of(invocation.environment(), invocation.out(), file, call.has(registryAuth));
+}
+return ComposePart.of(invocation.environment(), invocation.out(), file, call.has(registryAuth),
+project -> Reading.storedNames(new AccessWiring(invocation, call.workspace().require(file.name())).apis().recentManager(), project));
+}
+
+private static void awaitServices(
             Call call, ClusterContext context, ComposePart compose, UpRounds.Applied applied)
             throws InterruptedException {
         Apis apis = new AccessWiring(context).apis();

@@ -1,5 +1,7 @@
 package belt.agent.backup;
 
+import belt.model.SecretReferences;
+
 import belt.agent.task.TaskWork;
 import belt.core.Deadline;
 import belt.core.shell.PackageScripts;
@@ -158,7 +160,7 @@ record BackupTask(BackupHost host, TaskWork work) {
                                 "TMPDIR",
                                 scratch.toString()));
         Stream.concat(
-                        work.spec().task().container().env().stream(),
+                        SecretReferences.resolve(work.spec().container(), work.storedSecrets()::require).env().stream(),
                         Files.exists(credentials)
                                 ? Files.readAllLines(credentials).stream()
                                 : Stream.empty())

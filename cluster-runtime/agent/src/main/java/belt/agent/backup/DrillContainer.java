@@ -1,5 +1,7 @@
 package belt.agent.backup;
 
+import belt.model.SecretReferences;
+
 import belt.core.json.JsonObject;
 import belt.engine.NewContainer;
 import belt.model.ContainerSpec;
@@ -93,9 +95,7 @@ record DrillContainer(InspectedContainer original, List<Copy> copies) {
                         .selinuxRelabel(relabel)
                         .build();
         return new NewContainer(
-                name,
-                spec,
-                Map.of(),
+                name, spec, config.has("Labels", SecretReferences.LABEL) ? Map.of(SecretReferences.LABEL, config.text("Labels", SecretReferences.LABEL)) : Map.of(),
                 new Resources(
                         host.number("NanoCpus"),
                         host.number("Memory"),

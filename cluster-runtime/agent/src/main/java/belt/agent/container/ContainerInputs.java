@@ -1,5 +1,7 @@
 package belt.agent.container;
 
+import belt.model.SecretValues;
+
 import belt.agent.bind.FileUser;
 import belt.agent.bind.ProjectFiles;
 import belt.agent.task.TaskTemplate;
@@ -26,22 +28,19 @@ record ContainerInputs(
         ImagePulls images,
         @Nullable ProjectFiles projectFiles,
         ContainerNetworks networks) {
-    NewContainer prepare() throws InterruptedException {
+    NewContainer prepare(SecretValues stored) throws InterruptedException {
         List<Mount> files = new ArrayList<>(files());
         List<ContainerPlan.Place> places = places();
         writeNameFiles("")
                 .ifPresent(names -> files.addAll(names.mounts(work.spec().container(), files)));
-        ContainerSpec filled = new TaskTemplate(work).filledSpec();
+        ContainerSpec filled = new TaskTemplate(work).filledSpec(stored);
         if (projectFiles != null) {
             filled =
                     filled.change()
                             .mounts(projectFiles.prepare(filled, FileUser.of(work, creator)))
                             .build();
         }
-        return plan().container(
-                        filled.change().image(images.engineName(filled.image())).build(),
-                        files,
-                        places);
+        return plan().container( filled.change().image(images.engineName(filled.image())).build(), files, places, stored);
     }
 
     /// Brings the files up to date before each start.

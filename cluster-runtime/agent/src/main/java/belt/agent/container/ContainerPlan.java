@@ -1,5 +1,7 @@
 package belt.agent.container;
 
+import belt.model.SecretValues;
+
 import belt.agent.container.ContainerNetworks.EngineSide;
 import belt.agent.task.Observation;
 import belt.agent.task.TaskWork;
@@ -44,7 +46,7 @@ record ContainerPlan(TaskWork work) {
     /// @param filled its spec, with templates and the sources of mounts resolved
     /// @param files mounts of its secrets and configs
     /// @param places one for each of {@link #attachments}
-    NewContainer container(ContainerSpec filled, List<Mount> files, List<Place> places) {
+    NewContainer container(ContainerSpec filled, List<Mount> files, List<Place> places, SecretValues stored) {
         TaskSpec spec = work.spec().task();
 
         // The ingress network provides published ports and outbound traffic: the engine publishes
@@ -67,7 +69,7 @@ record ContainerPlan(TaskWork work) {
                         .configs(List.of())
                         .dns(dns(filled.dns(), places))
                         .build(),
-                TaskLabels.of(work),
+                TaskLabels.of(work, stored),
                 spec.limits(),
                 spec.logDriver(),
                 hasOwnNetwork() && !ingress ? bindings() : List.of(),

@@ -1,5 +1,8 @@
 package belt.agent.container;
 
+import belt.model.SecretReferences;
+import belt.model.SecretValues;
+
 import belt.agent.task.TaskWork;
 import belt.engine.ContainerState;
 import belt.engine.TaskNames;
@@ -17,7 +20,7 @@ final class TaskLabels {
 
     private TaskLabels() {}
 
-    static Map<String, String> of(TaskWork work) {
+    static Map<String, String> of(TaskWork work, SecretValues stored) {
         var labels = new HashMap<>(work.spec().task().container().labels());
         labels.put("com.docker.swarm.task", "");
         labels.put(TASK_ID, work.id().value());
@@ -25,8 +28,15 @@ final class TaskLabels {
         labels.put(NODE_ID, work.node().id().value());
         labels.put("com.docker.swarm.service.id", work.task().serviceId().value());
         labels.put(SERVICE_NAME, work.spec().name());
-        return labels;
-    }
+        if (!stored.values().isEmpty()) {
+labels.put(SecretReferences.LABEL, Long.toString(stored.version()));
+}
+return labels; }
+
+/// Whether the container was created with these values, which it keeps when it starts again.
+static boolean hasValues(ContainerState container, SecretValues stored) {
+return stored.values().isEmpty() || Long.toString(stored.version()).equals(container.labels().get(SecretReferences.LABEL));
+}
 
     /// The task that created the container. The paths of its secrets and name files contain this ID.
     static TaskId creator(ContainerState container) {

@@ -80,8 +80,8 @@ final class ExecController implements Controller, ExecWatch.Watched {
     @Override
     public Observation start() throws InterruptedException {
         if (!folder.started()) {
-            startLimiter.launch(() -> {
-                launch(new ExecPlan(work));
+            var plan = new ExecPlan(work, work.storedSecrets());
+startLimiter.launch(() -> { launch(plan);
                 return true;
             });
         }

@@ -1,5 +1,7 @@
 package belt.agent.exec;
 
+import belt.model.SecretValues;
+
 import belt.agent.problem.AgentProblem;
 import belt.agent.task.TaskTemplate;
 import belt.agent.task.TaskWork;
@@ -38,10 +40,10 @@ final class ExecPlan {
     private final TaskWork work;
     private final ContainerSpec spec;
 
-    ExecPlan(TaskWork work) {
-        this.work = work;
-        this.spec = new TaskTemplate(work).filledSpec();
-    }
+    /// For checks, whose errors must not contain a stored secret.
+ExecPlan(TaskWork work) { this.work = work; this.spec = new TaskTemplate(work).filledSpec(); }
+
+ExecPlan(TaskWork work, SecretValues stored) { this.work = work; this.spec = new TaskTemplate(work).filledSpec(stored); }
 
     /// The program and its arguments.
     ///

@@ -1,5 +1,8 @@
 package belt.agent.files;
 
+import belt.model.SecretReferences;
+import belt.model.SecretValues;
+
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -20,7 +23,7 @@ import java.util.regex.Matcher;
 ///
 /// @param work the task
 /// @param contents the content of its secrets and configs, by id
-record FileTemplate(TaskWork work, Map<String, Bytes> contents) {
+record FileTemplate(TaskWork work, Map<String, Bytes> contents, SecretValues stored) {
     Bytes fill(FileReference file, Bytes content) {
         // one character per byte: the content may be binary
         Matcher action = TemplateField.ACTION.matcher(new String(content.toArray(), ISO_8859_1));
@@ -73,7 +76,7 @@ record FileTemplate(TaskWork work, Map<String, Bytes> contents) {
                         .reduce((_, last) -> last)
                         .map(each -> each.substring(name.length() + 1))
                         .orElse("");
-        return Optional.of(bytewise(new TaskTemplate(work).fill(value)));
+        return Optional.of(bytewise(SecretReferences.resolve(new TaskTemplate(work).fill(value), stored::require)));
     }
 
     private static String bytewise(String text) {

@@ -1,5 +1,8 @@
 package belt.agent.files;
 
+import belt.core.codec.RecordCodec;
+import belt.model.SecretValues;
+
 import belt.agent.problem.AgentProblem;
 import belt.agent.task.TaskFiles;
 import belt.agent.task.TaskWork;
@@ -82,7 +85,11 @@ public final class MemoryFiles implements TaskFiles {
     }
 
     @Override
-    public void link(TaskId creator, TaskId task) throws InterruptedException {
+public SecretValues storedSecrets(TaskWork work) throws InterruptedException {
+return RecordCodec.of(SecretValues.class).decode(requests.ask(work.id(), SecretValues.FILE).content().toArray());
+}
+
+@Override public void link(TaskId creator, TaskId task) throws InterruptedException {
         lock.lockInterruptibly();
         try {
             delete(home(creator));
@@ -109,7 +116,8 @@ public final class MemoryFiles implements TaskFiles {
                 raw.put(file.id(), reply.content());
             }
         }
-        var template = new FileTemplate(work, raw);
+        boolean templated = replies.values().stream().anyMatch(reply -> !reply.template().isEmpty());
+var template = new FileTemplate(work, raw, templated ? work.storedSecrets() : SecretValues.NONE);
         var contents = new ArrayList<Content>();
         for (FileKind kind : FileKind.values()) {
             for (FileReference file :

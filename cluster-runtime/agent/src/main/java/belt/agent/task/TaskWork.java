@@ -1,5 +1,8 @@
 package belt.agent.task;
 
+import belt.model.SecretReferences;
+import belt.model.SecretValues;
+
 import belt.api.TaskMessage.AssignedTask;
 import belt.model.Dialect;
 import belt.model.PortConfig;
@@ -26,7 +29,14 @@ public record TaskWork(
         return task.id();
     }
 
-    /// Whether it has secrets or configs.
+    /// Asks the leader, unless the container refers to none.
+///
+/// @throws belt.core.BeltException.Unreachable if the leader cannot be reached at the moment
+public SecretValues storedSecrets() throws InterruptedException {
+return SecretReferences.in(spec.container()).isEmpty() ? SecretValues.NONE : files.storedSecrets(this);
+}
+
+/// Whether it has secrets or configs.
     public boolean hasFiles() {
         return spec.task().container().files().findAny().isPresent();
     }

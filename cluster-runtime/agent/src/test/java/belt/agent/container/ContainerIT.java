@@ -1,5 +1,9 @@
 package belt.agent.container;
 
+import belt.core.Secret;
+import belt.model.SecretReferences;
+import belt.model.SecretValues;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -229,7 +233,28 @@ class ContainerIT {
     }
 
     @Test
-    void filesCanBeCopiedFromAnExitedComposeContainerWithSecrets() throws Exception {
+void aContainerIsNotContinuedWithAnEarlierStoredSecret() throws Exception {
+try (var leader = new FakeFiles().with(new SecretValues(Map.of("CODE", Secret.of("3")), 1))) {
+node.close();
+node = newNode(leader.files);
+ServiceSpec spec = shell("exit " + SecretReferences.to("CODE"));
+String first = RandomId.next();
+node.run(first, spec);
+TaskStatus earlier = node.await(first, TaskState.FAILED);
+assertThat(earlier.error()).isEqualTo("task: non-zero exit (3)");
+
+leader.with(new SecretValues(Map.of("CODE", Secret.of("4")), 2));
+AssignedTask next = Specs.task(task, TaskState.RUNNING);
+node.assign(spec, new AssignedTask(next.id(), next.serviceId(), next.specVersion(), next.slot(), next.desired(), List.of(), earlier.containerId(), null));
+
+TaskStatus later = node.await(task, TaskState.FAILED);
+assertThat(later.error()).isEqualTo("task: non-zero exit (4)");
+assertThat(later.containerId()).isNotEqualTo(earlier.containerId());
+node.remove(first);
+}
+}
+
+@Test void filesCanBeCopiedFromAnExitedComposeContainerWithSecrets() throws Exception {
         try (var leader = new FakeFiles().with("key", "", "hunter2")) {
             node.close();
             node = newNode(leader.files);

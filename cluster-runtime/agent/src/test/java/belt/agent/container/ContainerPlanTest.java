@@ -1,5 +1,7 @@
 package belt.agent.container;
 
+import belt.model.SecretValues;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import belt.agent.container.ContainerNetworks.EngineSide;
@@ -20,7 +22,7 @@ class ContainerPlanTest {
                         new NetworkAttachment("shop", List.of("10.61.0.5/24")),
                         new EngineSide("shop", false, List.of("10.61.0.1"), false));
         return new ContainerPlan(Specs.work("a", spec))
-                .container(spec.container(), List.of(), List.of(place))
+                .container(spec.container(), List.of(), List.of(place), SecretValues.NONE)
                 .attachments()
                 .getFirst()
                 .options();
@@ -57,7 +59,7 @@ class ContainerPlanTest {
 
         var attachments =
                 new ContainerPlan(Specs.work("a", spec))
-                        .container(spec.container(), List.of(), places)
+                        .container(spec.container(), List.of(), places, SecretValues.NONE)
                         .attachments();
 
         assertThat(attachments.getFirst().options()).containsOnlyKeys(NetworkPlugin.PREFIX);

@@ -1,5 +1,8 @@
 package belt.agent.testing;
 
+import belt.core.codec.RecordCodec;
+import belt.model.SecretValues;
+
 import belt.agent.files.FileRequests;
 import belt.agent.files.MemoryFiles;
 import belt.api.Message;
@@ -38,7 +41,13 @@ public final class FakeFiles implements AutoCloseable {
         return this;
     }
 
-    /// Sets whether the leader is unreachable.
+    public FakeFiles with(SecretValues values) {
+var bytes = Bytes.of(RecordCodec.of(SecretValues.class).encode(values));
+stored.put(SecretValues.FILE, new FileReply(new TaskId(""), SecretValues.FILE, "", bytes, ""));
+return this;
+}
+
+/// Sets whether the leader is unreachable.
     public void away(boolean yes) {
         away = yes;
     }

@@ -1,5 +1,6 @@
 package belt.control.deploy;
 
+import belt.core.Secret;
 import belt.control.allocator.IngressNetwork;
 import belt.control.image.ImagePlatforms;
 import belt.control.ops.ClaimOps;
@@ -76,7 +77,19 @@ public record ObjectWrites(Store store, ServiceOps services, ImagePlatforms plat
                 || !released.contains(port.published() + "/" + Words.lower(port.protocol()));
     }
 
-    Service require(ServiceId id) {
+    public void setSecret(Proposer log, String project, String name, Secret value) {
+if (!services.through(log).secrets().set(project, name, value)) {
+throw new StateWriter.Stale();
+}
+}
+
+public void removeSecret(Proposer log, String project, String name) {
+if (!services.through(log).secrets().remove(project, name)) {
+throw new StateWriter.Stale();
+}
+}
+
+Service require(ServiceId id) {
         return store.read(view -> view.service(id))
                 .orElseThrow(() ->
                         new Failed(

@@ -1,5 +1,10 @@
 package belt.control.deploy;
 
+import belt.control.secret.ValueHistories;
+import belt.control.secret.StoredSecrets;
+import belt.model.deploy.request.DeploymentStep.RenewSecrets;
+import belt.model.deploy.request.DeploymentStep.RemoveSecret;
+import belt.model.deploy.request.DeploymentStep.SetSecret;
 import belt.control.wait.Failed;
 import belt.control.wait.JobRun;
 import belt.core.BeltException;
@@ -176,7 +181,20 @@ record Steps(
             case NameImage(var reference) -> {
                 return name(ClusterImage.find(reference).orElseThrow());
             }
-            case BeginAdoption begin -> adoption().begin(begin);
+            case SetSecret(var name, var value) -> {
+if (objects.services().secrets().hasValue(request.stack(), name, value)) {
+writer.store(writer.state().advanced().noting(Report.Line.note(name + " already has this value")));
+} else {
+objects.setSecret(log, request.stack(), name, value);
+}
+}
+case RemoveSecret(var name) ->
+ifPresent(read(view -> new StoredSecrets(view, request.stack()).find(name)), _ -> objects.removeSecret(log, request.stack(), name));
+case RenewSecrets(var id, var names) ->
+ifPresent(
+read(view -> view.service(id).filter(service -> !service.spec().job() && new StoredSecrets(view, request.stack()).isBehind(service, names))),
+service -> objects.change(log, service, ServiceSpec::forceUpdated));
+case BeginAdoption begin -> adoption().begin(begin);
             case OrderNode(var order) -> {
                 return adoption().order(order);
             }
@@ -330,6 +348,9 @@ record Steps(
                 read(view -> {
                     var releases = new Releases(view, request.stack());
                     var actions = new ArrayList<>(releases.recordUnfinished(request.id()));
+if (next == null) {
+actions.addAll(new ValueHistories(view).forgetting(request.stack()));
+}
                     actions.addAll(
                             releases.replace(
                                     fits

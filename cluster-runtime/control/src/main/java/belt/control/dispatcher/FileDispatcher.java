@@ -1,5 +1,11 @@
 package belt.control.dispatcher;
 
+import belt.core.codec.RecordCodec;
+import belt.model.SecretReferences;
+import belt.model.SecretValues;
+import belt.model.ServiceSpec;
+
+import belt.control.secret.StoredSecrets;
 import belt.api.TaskMessage.FileReply;
 import belt.api.TaskMessage.FileRequest;
 import belt.core.BeltException;
@@ -15,7 +21,7 @@ import belt.store.SystemState;
 import belt.store.View;
 import java.util.Optional;
 
-/// Sends nodes the secrets and configs of their own tasks, and no others.
+/// Sends nodes the secrets, stored secrets and configs of their own tasks, and no others.
 final class FileDispatcher {
     private final Store store;
 
@@ -23,56 +29,37 @@ final class FileDispatcher {
         this.store = store;
     }
 
-    private record Found(StoredFile file, Cluster cluster, boolean allowed) {}
+FileReply answer(NodeId node, FileRequest request) {
+try {
+FileReply reply = store.read(view -> findSpec(view, node, request).flatMap(spec -> findReply(view, spec, request)))
+.orElseGet(() -> refusal(request, "task " + request.task() + " has no secret or config " + request.file()));
+return reply.content().length() > SecretValues.MAX_BYTES ? refusal(request, "the stored secrets of task " + request.task() + " are too large to be sent together") : reply;
+} catch (BeltException e) {
+return refusal(request, String.valueOf(e.getMessage()));
+}
+}
 
-    FileReply answer(NodeId node, FileRequest request) {
-        Optional<Found> found = store.read(view -> find(view, node, request));
-        if (found.isEmpty()) {
-            return refusal(
-                    request,
-                    "task " + request.task() + " has no secret or config " + request.file());
-        }
-        StoredFile file = found.get().file();
-        if (!found.get().allowed()) {
-            return refusal(
-                    request,
-                    "secret "
-                            + file.name()
-                            + " is reserved for belt: give the service its own secret");
-        }
-        try {
-            Bytes content =
-                    DataKey.of(found.get().cluster().dataKey()).open(file.sealed(), file.id());
-            return new FileReply(request.task(), file.id(), file.template(), content, "");
-        } catch (BeltException e) {
-            return refusal(request, String.valueOf(e.getMessage()));
-        }
-    }
+private static FileReply refusal(FileRequest request, String why) {
+return new FileReply(request.task(), request.file(), "", Bytes.empty(), why);
+}
 
-    private static FileReply refusal(FileRequest request, String why) {
-        return new FileReply(request.task(), request.file(), "", Bytes.empty(), why);
-    }
+private static Optional<ServiceSpec> findSpec(View view, NodeId node, FileRequest request) {
+return view.task(request.task())
+.filter(task -> node.equals(task.nodeId()) && isWanted(task))
+.flatMap(task -> view.spec(task.serviceId(), task.specVersion()));
+}
 
-    private static Optional<Found> find(View view, NodeId node, FileRequest request) {
-        Cluster cluster = view.cluster();
-        return cluster == null
-                ? Optional.empty()
-                : view.task(request.task())
-                        .filter(task -> node.equals(task.nodeId()) && isWanted(task))
-                        .flatMap(task -> view.spec(task.serviceId(), task.specVersion()))
-                        .filter(spec ->
-                                spec.task()
-                                        .container()
-                                        .files()
-                                        .anyMatch(each -> each.id().equals(request.file())))
-                        .flatMap(spec ->
-                                SystemState.findFile(view, request.file())
-                                        .map(file ->
-                                                new Found(
-                                                        file,
-                                                        cluster,
-                                                        SystemState.mayMount(spec, file))));
-    }
+private static Optional<FileReply> findReply(View view, ServiceSpec spec, FileRequest request) {
+if (request.file().equals(SecretValues.FILE)) {
+SecretValues values = new StoredSecrets(view, spec.project()).values(SecretReferences.in(spec.container()));
+return Optional.of(new FileReply(request.task(), request.file(), "", Bytes.of(RecordCodec.of(SecretValues.class).encode(values)), ""));
+}
+return SystemState.findFile(view, request.file())
+.filter(file -> spec.container().files().anyMatch(each -> each.id().equals(file.id())))
+.map(file -> SystemState.mayMount(spec, file)
+? new FileReply(request.task(), file.id(), file.template(), StoredSecrets.content(view, spec, file), "")
+: refusal(request, "secret " + file.name() + " is reserved for belt: give the service its own secret"));
+}
 
     private static boolean isWanted(Task task) {
         return !task.state().terminal() && !task.desired().after(TaskState.RUNNING);

@@ -1,5 +1,7 @@
 package belt.control.ops;
 
+import belt.model.SecretReferences;
+
 import belt.control.problem.ControlProblem;
 import belt.core.BeltException;
 import belt.core.Secret;
@@ -207,7 +209,11 @@ public final class RouteChecks {
                                 new BeltException.InvalidInput(
                                         ControlProblem.FILE_MISSING,
                                         "there is no " + kind + " " + name));
-        Cluster cluster = Optional.ofNullable(view.cluster()).orElseThrow(SwarmTexts::noCluster);
+        if (file.labels().containsKey(SecretReferences.LABEL)) {
+throw new BeltException.InvalidInput(ControlProblem.INVALID_SPEC,
+"routes cannot use stored secrets; create it with belt " + kind + " create, and declare it as external");
+}
+Cluster cluster = Optional.ofNullable(view.cluster()).orElseThrow(SwarmTexts::noCluster);
         return new String(
                 DataKey.of(cluster.dataKey()).open(file.sealed(), file.id()).toArray(),
                 StandardCharsets.UTF_8);

@@ -1,5 +1,7 @@
 package belt.control.ops;
 
+import belt.control.secret.ValueHistories;
+import belt.control.secret.StoredSecrets;
 import belt.control.orchestrator.SpecRules;
 import belt.control.update.UpdateTexts;
 import belt.core.RandomId;
@@ -34,8 +36,8 @@ public final class ServiceOps {
     private final TaskCapacity capacity;
     private final InstantSource clock;
 
-    /// Held while a service with routes is stored: the log does not know that two of them can conflict.
-    private final Object routes;
+    /// Held while a service with routes or stored secrets is stored, or such a secret is removed: the log does not know their conflicts.
+    private final Object conflicts;
 
     /// With the capacity of this process.
     public ServiceOps(Store store, Proposer proposer, PortChoice ports, InstantSource clock) {
@@ -57,8 +59,8 @@ public final class ServiceOps {
             PortChoice ports,
             TaskCapacity capacity,
             InstantSource clock,
-            Object routes) {
-        this.routes = routes;
+            Object conflicts) {
+        this.conflicts = conflicts;
         this.capacity = capacity;
         this.clock = clock;
         this.store = store;
@@ -68,10 +70,15 @@ public final class ServiceOps {
 
     /// The same operations for a proposer that adds to their transactions.
     public ServiceOps through(Proposer other) {
-        return new ServiceOps(store, other, ports, capacity, clock, routes);
+        return new ServiceOps(store, other, ports, capacity, clock, conflicts);
     }
 
-    /// @throws belt.core.BeltException.InvalidInput if the cluster cannot hold the service's tasks
+    /// With the same proposer.
+public StoredSecretOps secrets() {
+return new StoredSecretOps(store, commit, conflicts);
+}
+
+/// @throws belt.core.BeltException.InvalidInput if the cluster cannot hold the service's tasks
     public void requireCapacity(ServiceSpec spec) {
         store.read(view -> {
             capacity.check(view, spec);
@@ -136,7 +143,7 @@ public final class ServiceOps {
                             changed(
                                             before,
                                             spec.withImageOf(before.spec())
-                                                    .withRestartOf(before.spec()))
+                                                    .withRestartOf(before.spec()).keepingRotationsOf(before.spec()))
                                     .withPorts(ports.choose(view, id, spec)));
                 });
     }
@@ -247,12 +254,13 @@ public final class ServiceOps {
     /// @return false if the name was taken, or the version has changed in the meantime
     /// @throws belt.core.BeltException if a secret, config or network was removed in the meantime
     private boolean isStored(Service service, long version, boolean releasesClaims) {
-        if (!service.spec().hasRoutes()) {
+        if (!service.spec().hasRoutes() && store.read(view -> StoredSecrets.usedBy(view, service.spec())).isEmpty()) {
             return isCommitted(service, version, releasesClaims);
         }
-        synchronized (routes) {
+        synchronized (conflicts) {
             store.read(view -> {
                 RouteChecks.check(view, service.id(), service.spec());
+StoredSecrets.check(view, service.spec());
                 return true;
             });
             return isCommitted(service, version, releasesClaims);
@@ -279,6 +287,7 @@ public final class ServiceOps {
 
     private static void checkReferences(View view, ServiceId id, ServiceSpec spec) {
         FileReferences.check(view, spec);
+StoredSecrets.check(view, spec);
         NetworkReferences.check(view, id, spec);
         RouteChecks.check(view, id, spec);
         var features = new ArrayList<>(ContainerFeatures.CURRENT.requiredBy(spec.container()));
@@ -308,6 +317,7 @@ public final class ServiceOps {
             actions.add(new Action.RequireNetworks(networks));
         }
         actions.addAll(PortUses.record(view, service));
+actions.addAll(new ValueHistories(view).noting(service));
         actions.addAll(ServiceClaims.created(view, service));
         List<Action.RemoveClaim> released =
                 releasesClaims ? ServiceClaims.released(view, service) : List.of();

@@ -77,7 +77,7 @@ final class PreviewRun {
                 writes.put(before, spec, write);
                 noteAffected(spec);
             }
-            case Step.Deploy deploy -> deploy.steps().forEach(this::apply);
+            case Step.Deploy deploy -> deploy.steps().forEach(each -> apply(deploy.stack(), each));
             case Step.MoveVolume _ -> {}
             case Step.RemoveService(var name) -> view.serviceByName(name).ifPresent(writes::remove);
             case Step.ReleaseClaim(var volume) -> writes.release(volume);
@@ -94,8 +94,7 @@ final class PreviewRun {
         }
     }
 
-    private void apply(DeploymentStep step) {
-        writes.apply(step);
+    private void apply(String stack, DeploymentStep step) { writes.apply(stack, step);
         step.deployed().ifPresent(this::noteAffected);
         if (step instanceof DeploymentStep.PlaceClaim(var volume)) {
             firstNodes.request(volume);

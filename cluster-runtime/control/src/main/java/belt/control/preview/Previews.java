@@ -57,7 +57,7 @@ public final class Previews {
     /// The risks that {@link #of} names, for a write that is about to be made.
     public List<Finding> risks(Proposal proposal) throws InterruptedException {
         return store.read(view ->
-                        new ServiceRisks(view, ServiceChanges.of(proposal, view.services())))
+                        new ServiceRisks(view, proposal, ServiceChanges.of(proposal, view.services()), true))
                 .find(survey);
     }
 
@@ -96,7 +96,7 @@ public final class Previews {
         turn.lockInterruptibly();
         try (var copy = new ClusterCopy(store, proposal, platforms, candidates, clock.instant())) {
             var changes = ServiceChanges.of(proposal, copy.view().services());
-            risks = new ServiceRisks(copy.view(), changes);
+            risks = new ServiceRisks(copy.view(), proposal, changes, trusted);
             checks = new NodeChecks(copy.view(), proposal, changes);
             firstNodes = new FirstNodes(copy);
             var run =

@@ -1,5 +1,8 @@
 package belt.control.roles;
 
+import belt.model.SecretReferences;
+import belt.model.state.StoredSecret;
+
 import belt.api.Message;
 import belt.api.RoleMessage;
 import belt.core.BeltException;
@@ -163,9 +166,10 @@ public final class Roles implements AutoCloseable {
         if (!view.networks().isEmpty() && !node.knowsNetworks()) {
             return Optional.of(refusal + "runs without the cluster's networks");
         }
-        return view.services().stream()
-                        .map(service ->
-                                ContainerFeatures.CURRENT.requiredBy(service.spec().container()))
+        if (!view.resources(StoredSecret.KIND).isEmpty() && !node.features().contains(SecretReferences.FEATURE)) {
+return Optional.of(refusal + "is too old for the stored secrets of this cluster");
+}
+return view.services().stream() .map(service -> ContainerFeatures.CURRENT.requiredBy(service.spec().container()))
                         .allMatch(node.features()::containsAll)
                 ? Optional.empty()
                 : Optional.of(refusal + "is too old for the container settings of this cluster");

@@ -1,5 +1,9 @@
 package belt.daemon.testkit;
 
+import belt.model.ContainerSpec;
+import belt.model.SecretValues;
+import belt.agent.task.TaskTemplate;
+
 import belt.agent.task.Controller;
 import belt.agent.task.Exit;
 import belt.agent.task.Observation;
@@ -38,7 +42,8 @@ public final class FakeTask {
     private final CompletableFuture<Exit> exit = new CompletableFuture<>();
     private final List<Line> output = new ArrayList<>();
     private volatile Consumer<String> onDelay = _ -> {};
-    private boolean started;
+    private volatile SecretValues stored = SecretValues.NONE;
+private boolean started;
     private boolean ended;
     private int exitCode;
     private double cpus;
@@ -74,7 +79,12 @@ public final class FakeTask {
         return work.spec();
     }
 
-    /// What its agent has received.
+    /// As an engine would have got it, with the stored secrets of the time when it was prepared.
+public ContainerSpec container() {
+return new TaskTemplate(work).filledSpec(stored);
+}
+
+/// What its agent has received.
     public TaskWork work() {
         return work;
     }
@@ -187,6 +197,7 @@ public final class FakeTask {
         @Override
         public Observation prepare() throws InterruptedException {
             rules.apply(FakeTasks.Step.PREPARE, FakeTask.this);
+stored = work.storedSecrets();
             return observe();
         }
 

@@ -81,10 +81,8 @@ public final class ClientRights {
         return forwarded == null ? own : own.limitedTo(forwarded);
     }
 
-    /// Whether a client may see the values of variables. One that has no role may not.
-    static boolean seesValues(Exchange exchange) {
-        try {
-            return role(exchange).includes(Permission.DEPLOY);
+    /// False for a client that has no role.
+static boolean has(Exchange exchange, Permission needed) { try { return role(exchange).includes(needed);
         } catch (ApiError _) {
             return false;
         }

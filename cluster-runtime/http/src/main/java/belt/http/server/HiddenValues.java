@@ -1,5 +1,8 @@
 package belt.http.server;
 
+import belt.core.json.JsonObject;
+import belt.model.SecretReferences;
+
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Base64;
@@ -52,7 +55,24 @@ final class HiddenValues {
         return values.clean("", document);
     }
 
-    private void collect(String name, @Nullable Object value) {
+    /// For the role `deploy`: the same for the containers that were created with stored secrets, and for their events.
+static @Nullable Object removeStored(@Nullable Object document) {
+return switch (document) {
+case Map<?, ?> members when hasStored(members) -> remove(document);
+case Map<?, ?> _ -> changeMembers(document, (_, each) -> removeStored(each));
+case List<?> elements -> elements.stream().map(HiddenValues::removeStored).toList();
+case null, default -> document;
+};
+}
+
+private static boolean hasStored(Map<?, ?> members) {
+JsonObject object = JsonObject.of(members);
+return object.has("Labels", SecretReferences.LABEL)
+|| object.has("Config", "Labels", SecretReferences.LABEL)
+|| object.has("Actor", "Attributes", SecretReferences.LABEL);
+}
+
+private void collect(String name, @Nullable Object value) {
         switch (value) {
             case Map<?, ?> members ->
                     members.forEach((key, each) -> collect(String.valueOf(key), each));

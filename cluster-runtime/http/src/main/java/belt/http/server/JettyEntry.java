@@ -75,14 +75,13 @@ final class JettyEntry extends Handler.Abstract {
         }
         ApiVersion version = asked.orElse(ApiVersion.MAX);
         var exchange = new Exchange(share, request, response, callback, version, path, query);
-        if (ClientRights.seesValues(exchange)) {
-            return exchange;
-        }
+        boolean deploys = ClientRights.has(exchange, Permission.DEPLOY);
+if (deploys && (ClientRights.has(exchange, Permission.ADMIN) || !exchange.method().equals("GET") || !ReaderResponse.describesContainers(path))) { return exchange; }
         Request plain = ReaderResponse.uncompressed(request);
         return new Exchange(
                 share,
                 plain,
-                new ReaderResponse(plain, response, path),
+                new ReaderResponse(plain, response, path, deploys ? HiddenValues::removeStored : HiddenValues::remove),
                 callback,
                 version,
                 path,

@@ -1,5 +1,7 @@
 package belt.http.server;
 
+import java.util.function.UnaryOperator;
+
 import belt.core.json.Json;
 import belt.core.json.JsonObject;
 import java.io.ByteArrayOutputStream;
@@ -17,12 +19,15 @@ import org.jspecify.annotations.Nullable;
 
 /// The response to a client that may only read. Every byte passes through it, whether this node, the leader or an engine has produced it.
 /// JSON loses its {@link HiddenValues}, one document or element of a list at a time. Only logs, metrics and pings may be anything else; other
-/// bodies fail. For one thread at a time.
+/// bodies fail. For the role `deploy`, only the engine's descriptions of containers pass through it. For one thread at a time.
 final class ReaderResponse extends Response.Wrapper {
     private static final Pattern PLAIN =
             Pattern.compile("/_ping|/metrics|/(containers|services|tasks)/.+/logs");
 
-    private final String path;
+    private static final Pattern CONTAINERS = Pattern.compile("/containers/(.+/)?json|/events|/system/df");
+
+private final String path;
+private final UnaryOperator<@Nullable Object> hiding;
 
     /// The object that has begun and not ended.
     private final ByteArrayOutputStream object = new ByteArrayOutputStream();
@@ -32,12 +37,15 @@ final class ReaderResponse extends Response.Wrapper {
     private boolean escaped;
 
     /// @param path without its version
-    ReaderResponse(Request request, Response wrapped, String path) {
-        super(request, wrapped);
+    ReaderResponse(Request request, Response wrapped, String path, UnaryOperator<@Nullable Object> hiding) { super(request, wrapped); this.hiding = hiding;
         this.path = path;
     }
 
-    /// The request without the offer of a compression, which would make the response unreadable here.
+    static boolean describesContainers(String path) {
+return CONTAINERS.matcher(path).matches();
+}
+
+/// The request without the offer of a compression, which would make the response unreadable here.
     static Request uncompressed(Request request) {
         HttpFields headers =
                 HttpFields.build(request.getHeaders())
@@ -102,7 +110,7 @@ final class ReaderResponse extends Response.Wrapper {
             }
             (inObject || depth > 0 ? object : shown).write(next);
             if (inObject && depth == 0) {
-                Object clean = HiddenValues.remove(JsonObject.parseAny(object.toByteArray()));
+                Object clean = hiding.apply(JsonObject.parseAny(object.toByteArray()));
                 shown.writeBytes(Json.compact(clean).getBytes(StandardCharsets.UTF_8));
                 object.reset();
             }

@@ -36,7 +36,10 @@ public record Finding(Kind kind, String text, List<String> subjects, String deta
         PORT_IN_USE(""),
         FOREIGN_WRITER(""),
         /// The change cannot be judged, because it was planned from an earlier state.
-        OUTDATED("");
+        OUTDATED(""),
+
+/// A variable or secret becomes empty, or returns to a value that was replaced.
+LOST_VALUE("config-change");
 
         private final String risk;
 

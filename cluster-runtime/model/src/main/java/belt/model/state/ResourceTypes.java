@@ -44,6 +44,8 @@ public final class ResourceTypes {
                     Drain.KIND,
                     ForcedStop.KIND,
                     FileSettings.KIND,
+StoredSecret.KIND,
+ValueHistory.KIND,
                     GroupDecision.KIND,
                     GroupPolicy.KIND,
                     GroupStatus.KIND,

@@ -1,5 +1,7 @@
 package belt.operations.up;
 
+import belt.operations.applications.compose.Reading;
+
 import belt.client.ClusterClient;
 import belt.client.PublishedPort;
 import belt.core.BeltException;
@@ -48,57 +50,63 @@ import java.util.stream.Stream;
 /// Where the file names none any more, what `up` made for the former ones is removed.
 public final class ComposePart {
     private final ClusterFile file;
-    private final Optional<StackSpec> spec;
-    private final Optional<Application> application;
+    
+/// These two are provisional until {@link #settle} has learned the project's stored secrets.
+private Optional<StackSpec> spec;
+
+private Optional<Application> application;
+private final Optional<Reading<Application>> reading;
+private final Reporter out;
 
     /// Whether the stack is named after its directory, which can change unintentionally.
     private final boolean unnamed;
 
-    private ComposePart(ClusterFile file, Optional<Application> application, boolean unnamed) {
-        this.file = file;
-        this.application = application;
+    private ComposePart(ClusterFile file, Optional<Reading<Application>> reading, Reporter out, boolean unnamed) { this.file = file; this.reading = reading; this.out = out; this.application = reading.map(Reading::provisional);
         this.spec = application.map(Application::spec);
         this.unnamed = unnamed;
     }
 
-    /// Reads the files.
+    /// Reads the files, for a cluster that does not exist yet.
     ///
     /// @param registryAuth whether nodes pull images with what `docker login` keeps here
     /// @throws BeltException.InvalidInput if one is wrong, or wants a port that the cluster's file gives to a service of its own
-    public static ComposePart of(
-            Environment environment, Reporter out, ClusterFile file, boolean registryAuth)
-            throws InterruptedException {
+    public static ComposePart of(Environment environment, Reporter out, ClusterFile file, boolean registryAuth) throws InterruptedException {
+        ComposePart part = of(environment, out, file, registryAuth, _ -> Set.of());
+        part.settle(Set::of);
+        return part;
+    }
+
+    public interface StoredSecrets {
+        Set<String> names(String project) throws InterruptedException;
+    }
+
+    /// The same for an existing cluster. Valid files need no manager, so that `belt up` can still repair the machines.
+    public static ComposePart of(Environment environment, Reporter out, ClusterFile file, boolean registryAuth, StoredSecrets stored) throws InterruptedException {
         Optional<ProjectReader> project =
                 findProject(environment, file).map(found -> new ProjectReader(found, environment));
-        Optional<Compose> files =
-                project.map(reader -> reader.readStrictly(List.of()))
-                        .or(() ->
-                                file.compose().isEmpty()
-                                        ? Optional.empty()
-                                        : Optional.of(
-                                                ComposeReader.read(
-                                                        file.compose(),
-                                                        environment.directory(),
-                                                        environment)));
-        if (files.isEmpty()) {
-            return new ComposePart(file, Optional.empty(), false);
+        if (project.isEmpty() && file.compose().isEmpty()) {
+            return new ComposePart(file, Optional.empty(), out, false);
         }
-        Compose compose = files.get();
-        compose.notices().forEach(out::warn);
+        var stack = new ComposeReader(file.compose(), List.of(), environment.directory(), environment);
+        Reading<Application> reading = Reading.begin(names -> {
+        Compose compose = project.map(reader -> reader.readStrictly(List.of(), names)).orElseGet(() -> stack.readStack(names));
         Application application =
-                Application.read(
-                                environment,
-                                out,
-                                compose.name().isEmpty() ? file.name() : compose.name(),
-                                compose,
-                                registryAuth)
+                Application.read(environment, out, compose.name().isEmpty() ? file.name() : compose.name(), compose, registryAuth)
                         .withRestarts(Application.Restarts.WITH_CHANGES);
         refuseSharedPorts(file, application.spec());
         application.spec().requireWildcardZones(() -> file.dns().map(DnsEntry::settings));
-        return new ComposePart(
-                file,
-                Optional.of(application),
-                project.filter(reader -> reader.findExplicitName().isEmpty()).isPresent());
+        return application;
+        }, () -> stored.names(project.map(ProjectReader::name).orElse(file.name())));
+        return new ComposePart(file, Optional.of(reading), out, project.filter(reader -> reader.findExplicitName().isEmpty()).isPresent());
+    }
+
+    private void settle(Reading.Cluster cluster) throws InterruptedException {
+        if (reading.isPresent()) {
+            Application settled = reading.get().settle(cluster);
+            settled.compose().notices().forEach(out::warnOnce);
+            application = Optional.of(settled);
+            spec = Optional.of(settled.spec());
+        }
     }
 
     /// The files of the key `project`.
@@ -271,6 +279,7 @@ public final class ComposePart {
     /// @param currentState with the stack
     public List<StackPlan> plan(Apis apis, CurrentState currentState) throws InterruptedException {
         if (currentState.nodes().isEmpty()) {
+settle(Set::of);
             spec.ifPresent(stack -> StackChecks.checkContainers(stack, LiveStack.NOTHING));
             return planNew();
         }
@@ -284,6 +293,7 @@ public final class ComposePart {
         ClusterClient manager = apis.manager().client();
         LiveStack live = LiveStack.of(manager);
         String name = spec.map(StackSpec::name).orElse("");
+settle(() -> Reading.storedNames(manager, name));
         var plans = new ArrayList<>(StackPlan.abandoned(live, name));
         if (spec.isPresent()) {
             if (unnamed) {

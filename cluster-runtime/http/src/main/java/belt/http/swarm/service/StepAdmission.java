@@ -1,5 +1,10 @@
 package belt.http.swarm.service;
 
+import java.util.Map;
+import belt.model.SecretReferences;
+import belt.model.state.StoredSecret;
+
+import belt.model.Service;
 import belt.http.server.Exchange;
 import belt.http.swarm.cluster.ReleaseCheck;
 import belt.http.swarm.node.ClientRole;
@@ -87,7 +92,15 @@ record StepAdmission(Exchange exchange, Store store, String stack) {
                     store.read(view -> view.service(id))
                             .ifPresent(service ->
                                     ReservedObjects.checkService(exchange, store, service.spec()));
-            case ReleasePorts(var id, _) -> changeable(id.value());
+            case DeploymentStep.SetSecret(var name, var value) -> {
+requireStorable(name);
+StoredSecret.findFault(value).ifPresent(fault -> {
+throw ApiError.badRequest("the value of " + name + " " + fault);
+});
+}
+case DeploymentStep.RemoveSecret(var name) -> requireStorable(name);
+case DeploymentStep.RenewSecrets(var id, _) -> changeable(id.value());
+case ReleasePorts(var id, _) -> changeable(id.value());
             case RestartService(var id) -> changeable(id.value());
             case RerunJob(var id) -> {
                 ServiceSpec job = changeable(id.value());
@@ -134,7 +147,19 @@ record StepAdmission(Exchange exchange, Store store, String stack) {
         return step;
     }
 
-    private ClientRole role() {
+    /// A value is part of the command or the environment of its services, so it needs the role that changing them does.
+private void requireStorable(String name) {
+if (!stack.matches("[\\w.-]+") || !SecretReferences.isStorable(name)) {
+throw ApiError.badRequest("a stored secret needs a project, and the name of a variable");
+}
+store.read(view -> view.services().stream().map(Service::spec)
+.filter(spec -> spec.project().equals(stack))
+.filter(spec -> SecretReferences.usedBy(spec, file -> view.file(file.id()).map(StoredFile::labels).orElse(Map.of())).contains(name))
+.toList())
+.forEach(services()::checkRole);
+}
+
+private ClientRole role() {
         return ClientRole.of(exchange, store);
     }
 

@@ -1,5 +1,7 @@
 package belt.operations.access.api;
 
+import belt.model.SecretReferences;
+
 import belt.operations.workspace.state.SecretWords;
 import belt.spec.SpecChanges;
 import java.util.ArrayList;
@@ -46,7 +48,8 @@ public final class ServiceValues {
 
     /// `NAME=VALUE` as a plan shows it.
     public static String assignment(String text) {
-        return CREDENTIAL.matcher(text).find() || !isOrdinary(text.substring(text.indexOf('=') + 1))
+        String value = text.substring(text.indexOf('=') + 1);
+return !SecretReferences.isOne(value) && (CREDENTIAL.matcher(text).find() || !isOrdinary(value))
                 ? hideAfter("=", text)
                 : text;
     }
@@ -59,7 +62,7 @@ public final class ServiceValues {
             boolean suspect = CREDENTIAL.matcher(word).find();
             boolean program = shown.isEmpty() && word.matches("[\\w./][\\w./-]*");
             boolean harmless = !followsOption && !suspect && isOrdinary(word);
-            shown.add(program || harmless ? word : SecretWords.HIDDEN);
+            shown.add(program || harmless || SecretReferences.isOne(word) ? word : SecretWords.HIDDEN);
             followsOption = suspect && !word.contains("=");
         }
         return shown;

@@ -1,5 +1,6 @@
 package belt.operations.workspace.credential;
 
+import belt.core.Bytes;
 import belt.core.BeltException;
 import belt.core.Durations;
 import belt.core.Secret;
@@ -17,14 +18,18 @@ import java.util.concurrent.TimeUnit;
 ///
 /// @param environment the operator's surroundings
 /// @param timeout how long it may take, a person who types included
-record SecretCommand(Environment environment, Duration timeout) {
+public record SecretCommand(Environment environment, Duration timeout) {
     static final Duration DEFAULT_TIMEOUT = Duration.ofMinutes(2);
 
     /// What it printed and how it ended.
-    record Answer(int exit, String text) {
+    record Answer(int exit, Bytes output) {
+String text() {
+return new String(output.toArray(), StandardCharsets.UTF_8);
+}
+
         /// Its first line; empty if it said nothing.
         String line() {
-            return text.lines().findFirst().orElse("").strip();
+            return text().lines().findFirst().orElse("").strip();
         }
     }
 
@@ -42,7 +47,18 @@ record SecretCommand(Environment environment, Duration timeout) {
         return Secret.of(answer.line());
     }
 
-    Answer ask(List<String> words, String what) throws InterruptedException {
+    /// All that a shell command prints.
+///
+/// @throws BeltException.MissingCredentials if it fails
+public static byte[] output(Environment environment, String command) throws InterruptedException {
+Answer answer = new SecretCommand(environment, DEFAULT_TIMEOUT).ask(List.of("sh", "-c", command), "the command");
+if (answer.exit() != 0) {
+throw none("the command exited with code " + answer.exit());
+}
+return answer.output().toArray();
+}
+
+Answer ask(List<String> words, String what) throws InterruptedException {
         var builder =
                 new ProcessBuilder(new ArrayList<>(words))
                         .directory(environment.directory().toFile())
@@ -60,7 +76,7 @@ record SecretCommand(Environment environment, Duration timeout) {
                     throw none(what + " timed out after " + Durations.text(timeout));
                 }
                 reader.join(timeout); // a child of it may hold the pipe
-                return new Answer(process.exitValue(), printed.toString(StandardCharsets.UTF_8));
+                return new Answer(process.exitValue(), Bytes.of(printed.toByteArray()));
             } finally {
                 process.descendants().forEach(ProcessHandle::destroyForcibly);
                 process.destroyForcibly();

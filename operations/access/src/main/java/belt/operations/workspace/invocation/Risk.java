@@ -16,7 +16,8 @@ public enum Risk {
     LOSE_ACCESS,
     /// SSH, the API, a closed port or a protected route becomes reachable from the whole internet, or a secret reaches more nodes.
     EXPOSE,
-    /// An adoption replaces settings or files of a running project with those of the checkout, or a service loses the `.env` in its image.
+    /// An adoption replaces settings or files of a running project with those of the checkout, a service loses the `.env` in its image, or a
+    /// credential becomes empty or returns to a replaced value.
     CONFIG_CHANGE,
     /// It costs money.
     COST;

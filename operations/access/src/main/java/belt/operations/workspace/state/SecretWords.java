@@ -1,5 +1,7 @@
 package belt.operations.workspace.state;
 
+import belt.model.SecretReferences;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -81,7 +83,7 @@ public final class SecretWords {
         boolean secret =
                 equals > 0
                         && isSecret(word.substring(0, equals))
-                        && PLACES.stream().noneMatch(value::startsWith);
+                        && !SecretReferences.isOne(value) && PLACES.stream().noneMatch(value::startsWith);
         return secret
                 ? word.substring(0, equals + 1) + HIDDEN
                 : withoutUrlPassword(withoutDriverSecrets(word));

@@ -1,5 +1,7 @@
 package belt.operations.applications.adoption;
 
+import belt.model.SecretReferences;
+
 import belt.core.Sha256;
 import belt.model.ComposeContainer;
 import belt.model.ContainerSettings;
@@ -95,7 +97,12 @@ final class Differences {
     /// @param replaced selects the read-only mounts whose source on the server is no longer used
     void compare(
             ComposeContainer old, ServiceSpec service, Predicate<ComposeContainer.Data> replaced) {
-        List<String> variables = old.changedVariables(service.container().env());
+        List<String> stored = service.env().stream().filter(entry -> !SecretReferences.in(entry).isEmpty()).map(entry -> entry.split("=", 2)[0]).toList();
+if (!stored.isEmpty()) {
+lines.add(Phrase.of("adopt.stored", "{0}: the variables {1} use stored secrets, which cannot be compared with the server's values", old.service(), String.join(", ", stored)));
+stored.forEach(name -> add("variable " + name, old.service()));
+}
+List<String> variables = old.changedVariables(service.container().env()).stream().filter(name -> !stored.contains(name)).toList();
         if (!variables.isEmpty()) {
             lines.add(
                     Phrase.of(
@@ -198,7 +205,7 @@ final class Differences {
                 compareFile(
                         old,
                         target,
-                        stack.findFile(kind, file.name())
+                        stack.findFile(kind, file.name()).filter(spec -> !spec.labels().containsKey(SecretReferences.LABEL))
                                 .map(spec -> spec.content().toArray())
                                 // An empty file is stored as a newline.
                                 .map(content ->

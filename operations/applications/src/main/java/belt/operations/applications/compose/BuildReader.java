@@ -81,7 +81,8 @@ final class BuildReader {
         build.objects("secrets")
                 .forEach(each ->
                         secrets.put(each.text("target"), secret(place, each.text("source"))));
-        return new BuildDefinition(
+        build.textMap("args").values().forEach(value -> project.variables().stored().refuseIn(value, place, "a build argument"));
+return new BuildDefinition(
                 place,
                 directory,
                 BuildKeys.dockerfile(directory, build),
@@ -131,7 +132,8 @@ final class BuildReader {
                             + " must come from a file or an environment variable");
         }
         Optional<String> value = project.variables().find(secret.text("environment"));
-        if (value.isEmpty()) {
+        project.variables().stored().refuseIn(value.orElse(""), place, "the build secret " + name);
+if (value.isEmpty()) {
             project.findings().unset().add(secret.text("environment"));
         }
         return new SecretSource.Value(name, Secret.of(value.orElse("")));

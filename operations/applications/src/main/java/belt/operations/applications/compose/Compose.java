@@ -1,5 +1,8 @@
 package belt.operations.applications.compose;
 
+import belt.model.preview.Blank;
+import java.util.Comparator;
+
 import belt.core.BeltException;
 import belt.core.json.JsonObject;
 import belt.model.Dialect;
@@ -149,7 +152,17 @@ public record Compose(
                 variableUse);
     }
 
-    /// The names of the active services in the files.
+    /// Sorted, so that the same files give the same request.
+public List<Blank> blanks() {
+return variableUse.blanks().stream().sorted(Comparator.comparing(Blank::key).thenComparing(Blank::text)).toList();
+}
+
+/// The active services that have an `env_file`.
+public List<String> servicesWithEnvFile() {
+return services().stream().filter(key -> places.containsKey(key + "/env_file")).toList();
+}
+
+/// The names of the active services in the files.
     public Set<String> services() {
         return keys("services");
     }

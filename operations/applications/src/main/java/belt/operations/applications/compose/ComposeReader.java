@@ -40,8 +40,8 @@ public final class ComposeReader {
 
     private final Map<String, List<YamlNode>> parsed = new LinkedHashMap<>();
 
-    ComposeReader(
-            List<String> files, List<Path> variableFiles, Path base, Environment environment) {
+        public ComposeReader(
+List<String> files, List<Path> variableFiles, Path base, Environment environment) {
         this.files = files;
         this.variableFiles = variableFiles;
         this.base = base;
@@ -62,15 +62,15 @@ public final class ComposeReader {
     /// @param variables files that take the place of `.env`, the last of which wins
     public static Compose read(
             List<String> files, List<Path> variables, Path base, Environment environment) {
-        var reader = new ComposeReader(files, variables, base, environment);
-        Compose stack;
-        try {
-            stack = reader.as(Dialect.STACK);
-        } catch (BeltException.InvalidInput e) {
-            return reader.findAsCompose().orElseThrow(() -> e);
+        return new ComposeReader(files, variables, base, environment).readStack(StoredNames.none());
+}
+
+/// As above, for a stack with stored secrets. Can be repeated.
+public Compose readStack(StoredNames stored) {
+Compose stack; try { stack = as(Dialect.STACK, stored); } catch (BeltException.InvalidInput e) { return findAsCompose(stored).orElseThrow(() -> e);
         }
         List<String> differing =
-                reader.findAsCompose()
+                findAsCompose(stored)
                         .map(other -> Disagreement.between(stack.content(), other.content()))
                         .orElse(List.of());
         if (differing.isEmpty()) {
@@ -82,18 +82,18 @@ public final class ComposeReader {
                 Stream.concat(stack.notices().stream(), Stream.of(notice)).toList());
     }
 
-    private Optional<Compose> findAsCompose() {
-        try {
-            return Optional.of(as(Dialect.COMPOSE));
+    private Optional<Compose> findAsCompose(StoredNames stored) { try { return Optional.of(as(Dialect.COMPOSE, stored));
         } catch (BeltException.InvalidInput _) {
             return Optional.empty();
         }
     }
 
-    Compose as(Dialect dialect) {
+    Compose as(Dialect dialect) { return as(dialect, StoredNames.none()); }
+
+private Compose as(Dialect dialect, StoredNames stored) {
         Path first = base.resolve(files.getFirst()).toAbsolutePath().normalize();
         Path folder = files.getFirst().equals("-") ? base : first.resolveSibling("");
-        var findings = Findings.none();
+        var findings = Findings.of(stored);
         var outside = new Variables(dialect, findings, environment::deploymentVariable);
         Project project =
                 new Project(dialect, folder, outside, findings).within(folder, variableFiles);
@@ -197,7 +197,13 @@ public final class ComposeReader {
             kept.put(name, service.remove("profiles").members());
         });
         content.put(kept, "services");
-        var notices = new ArrayList<>(unsupported);
+        // Their values are read when the project is converted, but the reading has to know which names matter.
+Stream.of("secrets", "configs")
+.flatMap(section -> compose.section(section).values().stream())
+.filter(file -> file.has("environment"))
+.forEach(file -> project.variables().findRequired(file.text("environment")));
+var notices = new ArrayList<>(unsupported);
+say(notices, "the local values of these variables are ignored, because they are stored secrets: ", project.variables().stored().overridden());
         say(
                 notices,
                 stack ? "these keys are ignored in a stack: " : "these keys are ignored: ",

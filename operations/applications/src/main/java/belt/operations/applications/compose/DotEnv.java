@@ -22,15 +22,13 @@ final class DotEnv {
                     "(?:export\\s++)?([\\p{L}\\p{N}_.\\[\\]-]++)[ \\t\\r]*+(?:([=:])[ \\t\\r\\u00a0]*+|\\n|\\z)");
     private static final Pattern ESCAPE = Pattern.compile("\\\\(0[0-3][0-7]{2}|[abfnrtv$\\\\])");
 
-    private final Path file;
+    private final String file;
     private final String text;
     private final Map<String, String> read = new LinkedHashMap<>();
     private final Variables variables;
     private int at;
 
-    private DotEnv(Path file, Variables known, Map<String, ? extends @Nullable Object> earlier) {
-        this.file = file;
-        this.text = OperatorFile.text(file);
+    private DotEnv(String file, String text, Variables known, Map<String, ? extends @Nullable Object> earlier) { this.file = file; this.text = text;
         this.variables =
                 known.orElse(name ->
                                 Optional.ofNullable(read.get(name))
@@ -43,7 +41,12 @@ final class DotEnv {
     /// @throws BeltException.InvalidInput with the line of a mistake, but never its text, which may hold a secret
     static Map<String, String> read(
             Path file, Variables known, Map<String, ? extends @Nullable Object> earlier) {
-        var reader = new DotEnv(file, known, earlier);
+        return read(file.toString(), OperatorFile.text(file), known, earlier);
+}
+
+/// @param file its name in messages
+static Map<String, String> read(String file, String text, Variables known, Map<String, ? extends @Nullable Object> earlier) {
+var reader = new DotEnv(file, text, known, earlier);
         while (reader.next(NOTHING).isPresent() && reader.at < reader.text.length()) {
             MatchResult name =
                     reader.next(NAME).orElseThrow(() -> reader.wrong("expected NAME=value"));

@@ -1,5 +1,9 @@
 package belt.operations.applications.compose;
 
+import java.util.Optional;
+import belt.model.SecretReferences;
+import java.util.TreeSet;
+
 import belt.client.SharedFile;
 import belt.core.BeltException;
 import belt.core.Bytes;
@@ -57,7 +61,14 @@ record FileConverter(Namespace names, FileKind kind, Environment environment) {
         if (content.length == 0) {
             labels.put(FileSpec.EMPTY, "true");
         }
-        return new FileSpec(
+        String text = file.has("file") ? "" : new String(content, StandardCharsets.UTF_8);
+if (!SecretReferences.in(text).isEmpty()) {
+if (file.has("template_driver")) {
+names.compose().variableUse().stored().refuseIn(text, place, "a template");
+}
+labels.put(SecretReferences.LABEL, String.join(",", new TreeSet<>(SecretReferences.in(text))));
+}
+return new FileSpec(
                 kind,
                 names.name(section(), key),
                 labels,
@@ -72,11 +83,9 @@ record FileConverter(Namespace names, FileKind kind, Environment environment) {
         if (file.has("environment")) {
             String variable = file.text("environment");
             String value =
-                    environment
-                            .env()
-                            .getOrDefault(
-                                    variable,
-                                    names.compose().variables().apply(variable).orElse(null));
+                    names.compose().variables().apply(variable).filter(SecretReferences::isOne)
+.or(() -> Optional.ofNullable(environment.env().get(variable)))
+.or(() -> names.compose().variables().apply(variable)).orElse(null);
             if (value == null) {
                 throw new BeltException.InvalidInput(
                         YamlProblem.BAD_VALUE,

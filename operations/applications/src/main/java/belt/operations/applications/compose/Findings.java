@@ -17,12 +17,14 @@ record Findings(
         Set<String> unset,
         Set<String> unlikeStack,
         VariableUse variableUse) {
-    static Findings none() {
+    static Findings none() { return of(StoredNames.none()); }
+
+static Findings of(StoredNames stored) {
         return new Findings(
                 new LinkedHashMap<>(),
                 new TreeSet<>(),
                 new TreeSet<>(),
                 new TreeSet<>(),
-                VariableUse.none());
+                VariableUse.of(stored));
     }
 }

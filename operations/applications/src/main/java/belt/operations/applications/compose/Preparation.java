@@ -1,5 +1,7 @@
 package belt.operations.applications.compose;
 
+import belt.model.preview.Blank;
+
 import belt.core.BeltException;
 import belt.core.yaml.YamlNode;
 import belt.core.yaml.YamlNode.Mapping;
@@ -35,7 +37,10 @@ final class Preparation {
     /// What an anchor names is prepared once, however many aliases there are.
     private final IdentityHashMap<YamlNode, YamlNode> done = new IdentityHashMap<>();
 
-    Preparation(Project project) {
+    /// The prepared scalars into which a variable without a value was filled, with their {@link Blank#text}.
+private final IdentityHashMap<YamlNode, String> gapped = new IdentityHashMap<>();
+
+Preparation(Project project) {
         this.project = project;
     }
 
@@ -109,8 +114,26 @@ final class Preparation {
     }
 
     private Pair pair(Pair pair) {
-        return new Pair(pair.key(), of(pair.value()), pair.tag());
-    }
+        YamlNode value = of(pair.value());
+if (!gapped.isEmpty()) {
+noteBlanks(pair.name(), value instanceof Sequence list ? list.items() : List.of(value));
+}
+return new Pair(pair.key(), value, pair.tag()); }
+
+private void noteBlanks(String key, List<YamlNode> items) {
+if (items.stream().noneMatch(gapped::containsKey)) {
+return;
+}
+List<String> texts = items.stream().map(item -> gapped.getOrDefault(item, item instanceof Scalar scalar ? scalar.text() : "")).toList();
+Set<Blank> blanks = project.findings().variableUse().blanks();
+if (key.equals("environment")) {
+texts.stream().map(text -> text.split("=", 2))
+.filter(entry -> entry.length == 2 && entry[1].contains(Blank.GAP))
+.forEach(entry -> blanks.add(new Blank(entry[0], entry[1])));
+} else {
+blanks.add(new Blank(key, String.join(" ", texts)));
+}
+}
 
     /// The mapping's own keys, then those that it merges; of two the first.
     private List<Pair> merged(Mapping mapping) {
@@ -171,7 +194,12 @@ final class Preparation {
                         .places()
                         .put(BindConverter.pwdKey(filled.split(":", 2)[0]), scalar.where());
             }
-            return scalar.quoted(filled);
+            Scalar made = scalar.quoted(filled);
+String withGaps = project.variables().fill(scalar.text(), Blank.GAP);
+if (!withGaps.equals(filled)) {
+gapped.put(made, withGaps);
+}
+return made;
         } catch (BeltException.InvalidInput e) {
             throw scalar.bad(e.code(), String.valueOf(e.getMessage()));
         } catch (IllegalArgumentException e) {

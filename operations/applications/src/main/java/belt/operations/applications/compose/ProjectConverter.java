@@ -1,5 +1,8 @@
 package belt.operations.applications.compose;
 
+import belt.model.SecretReferences;
+import java.nio.charset.StandardCharsets;
+
 import belt.core.BeltException;
 import belt.core.json.JsonObject;
 import belt.model.Dialect.Rule;
@@ -143,7 +146,8 @@ public final class ProjectConverter {
                             ObjectName.service(job.name()),
                             compose.place("volumes", volume) + ": backup job " + job.name());
                 });
-        notices.addAll(backups.notices());
+        
+notices.addAll(backups.notices());
         if (compose.dialect().has(Rule.BRIDGE_BY_DEFAULT)) {
             notices.addAll(DockerRanges.notices(services.values(), networks.values()));
         }
@@ -170,7 +174,26 @@ public final class ProjectConverter {
                         Ownership.WHOLE));
     }
 
-    /// A mistake in a service that is not deployed must not stop the others, so such a service has no routes.
+    /// Marks a service whose files have references. The proxy, which reads the files of routes, does not resolve them.
+private ServiceSpec withStoredSecrets(ServiceSpec spec) {
+ServiceSpec marked = spec;
+for (FileSpec file : files.values()) {
+if (!file.labels().containsKey(SecretReferences.LABEL)) {
+continue;
+}
+if (spec.settings().routeFiles(file.kind()).anyMatch(file.name()::equals)) {
+compose.variableUse().stored().refuseIn(new String(file.content().toArray(), StandardCharsets.UTF_8), places.getOrDefault(ObjectName.service(spec.name()), spec.name()), "a route");
+}
+if (spec.container().files().anyMatch(each -> each.name().equals(file.name()))) {
+var labels = new HashMap<>(spec.container().labels());
+labels.put(SecretReferences.LABEL, "files");
+marked = spec.changeContainer(container -> container.labels(labels));
+}
+}
+return marked;
+}
+
+/// A mistake in a service that is not deployed must not stop the others, so such a service has no routes.
     private Stream<Route> inactiveRoutes(String key, JsonObject service) {
         try {
             var labels = new HashMap<>(service.object("deploy").textMap("labels"));
@@ -247,7 +270,7 @@ public final class ProjectConverter {
         BuildKeys.findPolicy(service).ifPresent(policy -> pulls.put(name, policy));
 
         converter.networkKeys().forEach(this::addNetwork);
-        services.put(name, ProjectPorts.closeIfInternal(spec, this::isInternal, notices::add));
+        services.put(name, ProjectPorts.closeIfInternal(withStoredSecrets(spec), this::isInternal, notices::add));
     }
 
     private boolean isInternal(String network) {

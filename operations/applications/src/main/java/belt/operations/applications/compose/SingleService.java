@@ -1,5 +1,7 @@
 package belt.operations.applications.compose;
 
+import belt.core.BeltException;
+
 import belt.core.json.JsonObject;
 import belt.core.yaml.YamlNode;
 import belt.model.Dialect;
@@ -62,7 +64,7 @@ public record SingleService(ServiceSpec spec, Set<ServiceField> fields, boolean 
                                 Dialect.STACK,
                                 folder,
                                 project.variables()::find,
-                                VariableUse.none()));
+                                VariableUse.of(StoredNames.none())));
         ServiceSpec spec = new ServiceConverter(names, name, service).convert();
         Set<ServiceField> fields = EnumSet.allOf(ServiceField.class);
         fields.removeIf(field -> !sets(service, spec, field));

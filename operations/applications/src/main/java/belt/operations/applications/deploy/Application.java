@@ -111,11 +111,12 @@ public final class Application {
                                         ProjectFileSources.paths(compose, name)),
                                 compose.inactiveServices().stream()
                                         .map(key -> compose.serviceName(name, key))
-                                        .collect(Collectors.toSet()))),
-                Restarts.ALWAYS);
+                                        .collect(Collectors.toSet()), compose.blanks(), compose.servicesWithEnvFile().stream().map(key -> compose.serviceName(name, key)).toList())), Restarts.ALWAYS);
     }
 
-    public StackSpec spec() {
+    public Compose compose() { return compose; }
+
+public StackSpec spec() {
         return spec;
     }
 

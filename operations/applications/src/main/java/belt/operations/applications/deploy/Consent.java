@@ -50,7 +50,7 @@ public final class Consent {
                 case FOREIGN_WRITER -> throw refusal(ServiceProblem.FOREIGN_WRITER, each);
                 case OUTDATED ->
                         throw new BeltException.Conflict(DeploymentProblem.OUTDATED, each.text());
-                case DATA_LOSS, ENTRANCE, REOPENING, MISSING_ROUTE, METADATA -> {}
+                case DATA_LOSS, LOST_VALUE, ENTRANCE, REOPENING, MISSING_ROUTE, METADATA -> {}
             }
         }
     }

@@ -1,5 +1,9 @@
 package belt.operations.applications.deploy;
 
+import belt.operations.applications.stack.ProjectContext;
+import belt.operations.applications.stack.plan.ReleaseStep;
+import java.util.stream.Stream;
+
 import belt.model.ServiceSpec;
 import belt.model.ServiceVolumes;
 import belt.model.exposure.Entrances;
@@ -70,7 +74,9 @@ record Proposals(
                         .flatMap(StackPlan::services)
                         .map(ServiceSpec::name)
                         .collect(Collectors.toSet());
-        return new Background(
+        List<ProjectContext> projects = executed.stream().flatMap(plan -> plan.steps().stream())
+.flatMap(step -> step instanceof ReleaseStep.RecordRelease release ? Stream.of(release.project()) : Stream.<ProjectContext>empty()).toList();
+return new Background(
                 executed.stream().anyMatch(StackPlan::isDeclared),
                 defined.stream()
                         .filter(spec -> !deployed.contains(spec.name()) && matters.test(spec))
@@ -79,7 +85,8 @@ record Proposals(
                 predecessors,
                 executed.stream()
                         .flatMap(plan -> plan.steps().stream())
-                        .flatMap(step -> step.stoppedContainers().stream())
-                        .toList());
+                        .flatMap(step -> step.stoppedContainers().stream()) .toList(),
+projects.stream().flatMap(project -> project.blanks().stream()).toList(),
+projects.stream().flatMap(project -> project.fromEnvFiles().stream()).toList());
     }
 }

@@ -1,12 +1,17 @@
 package belt.operations.applications.stack;
 
+import belt.model.preview.Blank;
+import java.util.List;
+
 import belt.model.state.StackReleases;
 import java.util.Set;
 
-/// What distinguishes a renamed project or service from an additional one.
+/// What distinguishes a renamed project or service from an additional one, and a missing value from an intended change.
 ///
 /// @param inactive the names of the services whose profiles are not enabled
-public record ProjectContext(StackReleases.Origin origin, Set<String> inactive) {
+/// @param blanks see {@link belt.model.preview.Background#blanks}
+/// @param fromEnvFiles the names of the services that have an `env_file`
+public record ProjectContext(StackReleases.Origin origin, Set<String> inactive, List<Blank> blanks, List<String> fromEnvFiles) {
     public static final ProjectContext NONE =
-            new ProjectContext(StackReleases.Origin.UNKNOWN, Set.of());
+            new ProjectContext(StackReleases.Origin.UNKNOWN, Set.of(), List.of(), List.of());
 }

@@ -170,15 +170,7 @@ public record StackPlan(String stack, List<StackStep> steps) implements Plan<Sta
     }
 
     /// The state of the stack from which it was made; empty if its steps are valid for any.
-    Optional<DeploymentRequest.Basis> findBasis() {
-        return steps.stream()
-                .flatMap(step ->
-                        switch (step) {
-                            case ReleaseStep.RecordRelease release -> Stream.of(release.seen());
-                            case ReleaseStep.RestoreRelease release -> Stream.of(release.seen());
-                            default -> Stream.<ReleaseState>empty();
-                        })
-                .map(ReleaseState::basis)
+    Optional<DeploymentRequest.Basis> findBasis() { return steps.stream() .flatMap(step -> switch (step) { case ReleaseStep.RecordRelease release -> Stream.of(release.seen().basis()); case ReleaseStep.RestoreRelease release -> Stream.of(release.seen().basis()); case SecretStep.TakeTurn turn -> Stream.of(turn.basis()); default -> Stream.<DeploymentRequest.Basis>empty(); })
                 .findFirst();
     }
 
