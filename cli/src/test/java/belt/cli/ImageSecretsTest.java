@@ -75,6 +75,7 @@ class ImageSecretsTest {
             Files.writeString(folder.resolve(".env"), "DB_PASSWORD=pan-flute");
             deploy(run, "d", Map.of("app/index.html", "two"));
             assertThat(evidence(api)).isEmpty();
+            run.env.put("BELT_ACCEPT_RISK", "config-change"); // the password goes back and forth
             run.belt(0, "compose rollback -y -d".split(" "));
 
             // A file that every release has is there on purpose.

@@ -141,7 +141,7 @@ final class PlanWorld implements AutoCloseable {
         write(folder, "built/compose.yaml", "services: {api: {build: .}}\n");
         write(folder, "built/Dockerfile", "FROM hello\n");
         write(folder, "shop.env", "TOKEN=first\n");
-write(folder, "play.yaml", PLAY);
+        write(folder, "play.yaml", PLAY);
         write(folder, "dm/machines/mg0/config.json", CONFIG);
         write(folder, "old/.belt/swarm2k/config.yml", "fake: {}\n");
         write(folder, "old/.belt/swarm2k/active", "host: mg0\n");

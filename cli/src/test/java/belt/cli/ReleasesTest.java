@@ -184,6 +184,10 @@ class ReleasesTest {
                 .extracting(SharedFile::name)
                 .hasSize(6)
                 .doesNotContain("shop_key");
+        rollBack(10);
+        assertThat(run.err)
+                .contains("secret key of shop_web would return to a value that was replaced");
+        run.env.put("BELT_ACCEPT_RISK", "config-change");
         for (int version = 6; version > 2; version--) {
             rollBack(0);
             assertThat(spec("web").container().secrets().getFirst().name())

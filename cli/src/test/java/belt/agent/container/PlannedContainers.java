@@ -1,12 +1,11 @@
 package belt.agent.container;
 
-import belt.model.SecretValues;
-
 import belt.agent.task.TaskTemplate;
 import belt.agent.task.TaskWork;
 import belt.engine.NewContainer;
 import belt.model.Network;
 import belt.model.NetworkAttachment;
+import belt.model.SecretValues;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,6 +36,9 @@ public final class PlannedContainers {
                                             network.spec().internal())));
         }
         return plan.container(
-                new TaskTemplate(work).filledSpec(), plan.files(Path.of("/files")), places, SecretValues.NONE);
+                new TaskTemplate(work).filledSpec(),
+                plan.files(Path.of("/files")),
+                places,
+                SecretValues.NONE);
     }
 }

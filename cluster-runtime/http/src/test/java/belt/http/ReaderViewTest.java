@@ -110,6 +110,23 @@ class ReaderViewTest {
         assertThat(get("deploy", path)).contains("marked");
     }
 
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    /containers/c/json | {"Id":"kept","Args":["marked"],"State":{"Health":{"Log":[{"Output":"marked"}]}},"Config":{"Env":["A=marked"],"Labels":{"belt.stored-secrets":"7"}}}
+                    /containers/json   | [{"Command":"kept"},{"Command":"marked","Labels":{"belt.stored-secrets":"7"}}]
+                    /system/df         | {"Containers":[{"Command":"kept"},{"Command":"marked","Labels":{"belt.stored-secrets":"7"}}]}
+                    /events?until=1    | {"Action":"exec_start: check marked","Actor":{"ID":"kept","Attributes":{"belt.stored-secrets":"7"}}}
+                    """)
+    void storedSecretsAreHiddenFromPipelinesToo(String path, String document) throws IOException {
+        body = document + "\n";
+
+        assertThat(get("deploy", path)).contains("kept").doesNotContain("marked");
+        assertThat(get("admin", path)).contains("marked");
+    }
+
     @Test
     void aSwitchIsNoCredential() throws IOException {
         body = "{\"Labels\":{\"tls.passthrough\":\"true\"}}";

@@ -36,7 +36,11 @@ public final class ContainerFeatures {
                         components.stream(), Stream.of(TaskOption.values()).map(TaskOption::word));
         return Stream.concat(
                         ofSpecs.stream(),
-                        Stream.of(RunState.FEATURE, FileIndex.FEATURE, SecretReferences.FEATURE, DeploymentRequest.FEATURE))
+                        Stream.of(
+                                RunState.FEATURE,
+                                FileIndex.FEATURE,
+                                SecretReferences.FEATURE,
+                                DeploymentRequest.FEATURE))
                 .toList();
     }
 
@@ -50,9 +54,10 @@ public final class ContainerFeatures {
                                                 value(component, spec), value(component, unset))),
                         spec.taskOptions().stream());
         if (SecretReferences.applyTo(spec)) {
-features = Stream.concat(features.stream(), Stream.of(SecretReferences.FEATURE)).toList();
-}
-for (ProjectMount mount : spec.projectMounts()) {
+            features =
+                    Stream.concat(features.stream(), Stream.of(SecretReferences.FEATURE)).toList();
+        }
+        for (ProjectMount mount : spec.projectMounts()) {
             if (FileIndex.isPacked(mount.image())) {
                 return Stream.concat(features.stream(), Stream.of(FileIndex.FEATURE)).toList();
             }

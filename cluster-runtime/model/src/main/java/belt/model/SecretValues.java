@@ -1,14 +1,13 @@
 package belt.model;
 
-import java.util.stream.Collectors;
+import belt.core.BeltException;
+import belt.core.Secret;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-
-import belt.core.Secret;
-import belt.core.BeltException;
+import java.util.stream.Collectors;
 
 /// The stored secrets that the container of one task refers to.
 ///
@@ -40,7 +39,10 @@ public record SecretValues(Map<String, Secret> values, long version) {
     public String hideIn(String message) {
         var names = new HashMap<String, String>();
         values.forEach((name, value) ->
-                value.reveal().lines().filter(line -> !line.isBlank()).forEach(line -> names.put(line, name)));
+                value.reveal()
+                        .lines()
+                        .filter(line -> !line.isBlank())
+                        .forEach(line -> names.put(line, name)));
         String anyLine =
                 names.keySet().stream()
                         .sorted(Comparator.comparingInt(String::length).reversed())
@@ -50,6 +52,9 @@ public record SecretValues(Map<String, Secret> values, long version) {
                 ? message
                 : Pattern.compile(anyLine)
                         .matcher(message)
-                        .replaceAll(found -> Matcher.quoteReplacement(SecretReferences.to(names.getOrDefault(found.group(), ""))));
+                        .replaceAll(found ->
+                                Matcher.quoteReplacement(
+                                        SecretReferences.to(
+                                                names.getOrDefault(found.group(), ""))));
     }
 }

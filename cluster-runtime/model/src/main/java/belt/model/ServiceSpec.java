@@ -1,8 +1,8 @@
 package belt.model;
 
-import belt.core.StackLabel;
 import belt.core.ClaimLabel;
 import belt.core.Secret;
+import belt.core.StackLabel;
 import belt.model.image.ImageName;
 import belt.model.route.Route;
 import belt.model.route.Routing;
@@ -300,21 +300,22 @@ public record ServiceSpec(
     public ServiceSpec restoredOver(ServiceSpec present) {
         return (replicas() == 0 || present.replicas() == 0 ? this : withBounded(present.replicas()))
                 .withRunState(present.runState())
-.withLoginOf(present)
-.keepingRotationsOf(present);
-}
+                .withLoginOf(present)
+                .keepingRotationsOf(present);
+    }
 
-/// A rotation of a stored secret is a forced update. Taking that back would keep the containers that still have the old value.
-public ServiceSpec keepingRotationsOf(ServiceSpec present) {
-return task.forceUpdate() < present.task.forceUpdate() && SecretReferences.applyTo(container())
-? withTask(task.withForceUpdate(present.task.forceUpdate()))
-: this;
-}
+    /// A rotation of a stored secret is a forced update. Taking that back would keep the containers that still have the old value.
+    public ServiceSpec keepingRotationsOf(ServiceSpec present) {
+        return task.forceUpdate() < present.task.forceUpdate()
+                        && SecretReferences.applyTo(container())
+                ? withTask(task.withForceUpdate(present.task.forceUpdate()))
+                : this;
+    }
 
-/// The name of its stack or Compose project; empty if it has none.
-public String project() {
-return labels().getOrDefault(StackLabel.NAME, "");
-}
+    /// The name of its stack or Compose project; empty if it has none.
+    public String project() {
+        return labels().getOrDefault(StackLabel.NAME, "");
+    }
 
     /// This earlier spec with the service's current login, if both pull from the same repository. Its own login may have expired.
     public ServiceSpec withLoginOf(ServiceSpec present) {

@@ -1,18 +1,17 @@
 package belt.cli.command.compose;
 
-import belt.core.BeltException;
-import belt.operations.applications.compose.ComposeProblem;
-import belt.model.SecretReferences;
-
 import belt.cli.command.Call;
 import belt.cli.command.Command;
 import belt.cli.command.Exit;
 import belt.cli.command.Opt;
 import belt.cli.command.Spec;
 import belt.cli.output.Result;
+import belt.core.BeltException;
+import belt.model.SecretReferences;
 import belt.model.image.BuildOptions;
 import belt.operations.applications.ApplicationsWiring;
 import belt.operations.applications.compose.Compose;
+import belt.operations.applications.compose.ComposeProblem;
 import belt.operations.applications.deploy.Application;
 import belt.operations.applications.image.BuiltImages;
 import belt.operations.applications.image.ImageBuilds;
@@ -107,9 +106,11 @@ final class ComposeBuild implements Command {
             Optional<String> value =
                     parts.length == 2 ? Optional.of(parts[1]) : compose.variables().apply(argument);
             if (value.filter(text -> !SecretReferences.in(text).isEmpty()).isPresent()) {
-throw new BeltException.InvalidInput(ComposeProblem.STORED_SECRET, "--build-arg " + parts[0] + " cannot use a stored secret");
-}
-value.ifPresent(text -> values.put(parts[0], text));
+                throw new BeltException.InvalidInput(
+                        ComposeProblem.STORED_SECRET,
+                        "--build-arg " + parts[0] + " cannot use a stored secret");
+            }
+            value.ifPresent(text -> values.put(parts[0], text));
         }
         return new BuildOptions(
                 file.target(),

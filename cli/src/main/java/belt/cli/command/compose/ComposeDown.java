@@ -204,7 +204,9 @@ final class ComposeDown implements Command {
         }
     }
 
-    private RemovalScope scope(Call call, LiveStack own, StackReleases releases) throws InterruptedException { List<ServiceSpec> deployed =
+    private RemovalScope scope(Call call, LiveStack own, StackReleases releases)
+            throws InterruptedException {
+        List<ServiceSpec> deployed =
                 Stream.concat(
                                 own.services().stream().map(ServiceSummary::spec),
                                 releases.savedSpecs())

@@ -121,7 +121,7 @@ final class ComposeRun implements Command {
                         compose -> {
                             directory.set(compose.directory().toAbsolutePath().normalize());
                             local.clear();
-local.addAll(override(call, compose));
+                            local.addAll(override(call, compose));
                         });
         String service = planned.project().spec().serviceName(call.argument(0));
         boolean attached = !call.has(process.detach);

@@ -1,7 +1,5 @@
 package belt.cli.command.compose;
 
-import belt.operations.applications.compose.Reading;
-
 import belt.cli.command.Call;
 import belt.cli.command.Globals;
 import belt.cli.command.Opt;
@@ -11,6 +9,7 @@ import belt.client.ClusterClient;
 import belt.client.ServiceSummary;
 import belt.core.BeltException;
 import belt.operations.applications.compose.Compose;
+import belt.operations.applications.compose.Reading;
 import belt.operations.applications.deploy.Application;
 import belt.operations.applications.project.FormerStack;
 import belt.operations.applications.project.ProjectPlan;
@@ -84,15 +83,22 @@ final class DeployOptions {
             boolean recreate,
             Consumer<Compose> overrides)
             throws InterruptedException {
-Application application;
-ClusterClient manager;
-try (var connection = new EarlyConnection(call, project)) {
-application = Reading.of(stored -> read(call, project, project.readStrictly(call, targets, stored), overrides),
-() -> Reading.storedNames(connection.await(), project.name(call)));
-application.compose().notices().forEach(call.out()::warn);
-manager = connection.await();
-}
-Compose compose = application.compose();
+        Application application;
+        ClusterClient manager;
+        try (var connection = new EarlyConnection(call, project)) {
+            application =
+                    Reading.of(
+                            stored ->
+                                    read(
+                                            call,
+                                            project,
+                                            project.readStrictly(call, targets, stored),
+                                            overrides),
+                            () -> Reading.storedNames(connection.await(), project.name(call)));
+            application.compose().notices().forEach(call.out()::warn);
+            manager = connection.await();
+        }
+        Compose compose = application.compose();
         if (call.has(build)) {
             application = application.withSpec(PublishedImages.ignore(application.spec()));
         } else if (forbidsBuilds(call)) {
@@ -140,16 +146,25 @@ Compose compose = application.compose();
         return new Planned(application, plan);
     }
 
-    private Application read(Call call, ProjectOptions project, Compose compose, Consumer<Compose> overrides) throws InterruptedException {
-overrides.accept(compose);
-if (compose.services().isEmpty()) {
-throw new BeltException.InvalidInput(CliProblem.BAD_ARGUMENTS, "no service is selected: all have profiles that are not enabled")
-.withRemedy("belt compose up --profile NAME");
-}
-return Application.read(project.environment(call), call.out(), compose.name(), compose, call.has(registryAuth));
-}
+    private Application read(
+            Call call, ProjectOptions project, Compose compose, Consumer<Compose> overrides)
+            throws InterruptedException {
+        overrides.accept(compose);
+        if (compose.services().isEmpty()) {
+            throw new BeltException.InvalidInput(
+                            CliProblem.BAD_ARGUMENTS,
+                            "no service is selected: all have profiles that are not enabled")
+                    .withRemedy("belt compose up --profile NAME");
+        }
+        return Application.read(
+                project.environment(call),
+                call.out(),
+                compose.name(),
+                compose,
+                call.has(registryAuth));
+    }
 
-/// The policies of the selected services. The registries of the others must not fail the command.
+    /// The policies of the selected services. The registries of the others must not fail the command.
     private Map<String, PullPolicy> pulls(Call call, StackSpec spec, List<String> targets) {
         Set<String> selected = selected(call, spec, targets);
         var pulls = new HashMap<String, PullPolicy>();

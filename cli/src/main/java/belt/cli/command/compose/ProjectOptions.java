@@ -1,11 +1,5 @@
 package belt.cli.command.compose;
 
-import java.util.Map;
-import belt.operations.applications.compose.ProjectConverter;
-import belt.operations.applications.compose.Reading;
-import belt.model.SecretReferences;
-import belt.operations.applications.compose.StoredNames;
-
 import belt.cli.command.Call;
 import belt.cli.command.Opt;
 import belt.cli.command.Spec;
@@ -13,10 +7,14 @@ import belt.client.ClusterClient;
 import belt.client.ServiceSummary;
 import belt.core.BeltException;
 import belt.model.ProjectMount;
+import belt.model.SecretReferences;
 import belt.operations.applications.ApplicationsWiring;
 import belt.operations.applications.compose.Compose;
 import belt.operations.applications.compose.ComposeFiles;
+import belt.operations.applications.compose.ProjectConverter;
 import belt.operations.applications.compose.ProjectReader;
+import belt.operations.applications.compose.Reading;
+import belt.operations.applications.compose.StoredNames;
 import belt.operations.applications.project.DeployedProject;
 import belt.operations.applications.stack.StackSpec;
 import belt.operations.workspace.invocation.Environment;
@@ -24,6 +22,7 @@ import java.nio.file.Path;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -45,7 +44,8 @@ public final class ProjectOptions {
     /// Kept, because standard input can be read only once.
     private @Nullable ProjectReader reader;
 
-    public ProjectOptions() { this("-f, --file", "-p, --project-name");
+    public ProjectOptions() {
+        this("-f, --file", "-p, --project-name");
     }
 
     /// For a subcommand that has its own `-f` or `-p`.
@@ -56,16 +56,18 @@ public final class ProjectOptions {
         name = Opt.text(projectNames, "NAME").help("project name, also used as the stack name");
     }
 
-    public Spec addTo(Spec spec) { return spec.options(files, name, profiles, envFiles, directory); }
+    public Spec addTo(Spec spec) {
+        return spec.options(files, name, profiles, envFiles, directory);
+    }
 
-/// For a command that needs only the project's name.
-public Spec addNameTo(Spec spec) {
-return spec.options(name);
-}
+    /// For a command that needs only the project's name.
+    public Spec addNameTo(Spec spec) {
+        return spec.options(name);
+    }
 
-public boolean isNamed(Call call) {
-return call.given(name);
-}
+    public boolean isNamed(Call call) {
+        return call.given(name);
+    }
 
     /// Needs no file if the name is given.
     public String name(Call call) {
@@ -107,33 +109,42 @@ return call.given(name);
     }
 
     /// @param targets the services on the command line
-    Compose read(Call call, List<String> targets) throws InterruptedException { return Reading.of(stored -> reader(call).read(targets, stored), () -> storedNames(call)); }
+    Compose read(Call call, List<String> targets) throws InterruptedException {
+        return Reading.of(stored -> reader(call).read(targets, stored), () -> storedNames(call));
+    }
 
     /// See {@link ProjectReader#readStrictly}.
-    Compose readStrictly(Call call, List<String> targets) throws InterruptedException { return Reading.of(stored -> readStrictly(call, targets, stored), () -> storedNames(call)); }
+    Compose readStrictly(Call call, List<String> targets) throws InterruptedException {
+        return Reading.of(stored -> readStrictly(call, targets, stored), () -> storedNames(call));
+    }
 
-Compose readStrictly(Call call, List<String> targets, StoredNames stored) { return reader(call).readStrictly(targets, stored); }
+    Compose readStrictly(Call call, List<String> targets, StoredNames stored) {
+        return reader(call).readStrictly(targets, stored);
+    }
 
-private Set<String> storedNames(Call call) throws InterruptedException {
-return Reading.storedNames(call.apis().recentManager(), name(call));
-}
+    private Set<String> storedNames(Call call) throws InterruptedException {
+        return Reading.storedNames(call.apis().recentManager(), name(call));
+    }
 
-/// Reads and converts the project's files , if there are files.
-///
-/// @param variables have values in addition to those of the operator
-/// @throws BeltException.InvalidInput if they cannot be deployed with these stored secrets
-public void tryWith(Call call, StoredNames stored, Map<String, String> variables) {
-Environment environment = environment(call).with(ProjectReader.NAME_VARIABLE, name(call));
-for (Map.Entry<String, String> each : variables.entrySet()) {
-if (SecretReferences.isStorable(each.getKey())) {
-environment = environment.with(each.getKey(), each.getValue());
-}
-}
-Optional<ComposeFiles> found = ComposeFiles.find(request(call), environment);
-if (found.isPresent()) {
-ProjectConverter.convert(name(call), new ProjectReader(found.get(), environment).read(List.of(), stored), environment);
-}
-}
+    /// Reads and converts the project's files , if there are files.
+    ///
+    /// @param variables have values in addition to those of the operator
+    /// @throws BeltException.InvalidInput if they cannot be deployed with these stored secrets
+    public void tryWith(Call call, StoredNames stored, Map<String, String> variables) {
+        Environment environment = environment(call).with(ProjectReader.NAME_VARIABLE, name(call));
+        for (Map.Entry<String, String> each : variables.entrySet()) {
+            if (SecretReferences.isStorable(each.getKey())) {
+                environment = environment.with(each.getKey(), each.getValue());
+            }
+        }
+        Optional<ComposeFiles> found = ComposeFiles.find(request(call), environment);
+        if (found.isPresent()) {
+            ProjectConverter.convert(
+                    name(call),
+                    new ProjectReader(found.get(), environment).read(List.of(), stored),
+                    environment);
+        }
+    }
 
     /// For subcommands that change the project or run something in it.
     public void requireUnambiguousCluster(Call call) {
@@ -159,7 +170,8 @@ ProjectConverter.convert(name(call), new ProjectReader(found.get(), environment)
             if (isNameOnly(call)) {
                 throw e;
             }
-            reader(call).read(call.arguments(), StoredNames.atLeast(Set.of())); // rejects unknown names
+            reader(call)
+                    .read(call.arguments(), StoredNames.atLeast(Set.of())); // rejects unknown names
             return deployed.services(manager, List.of()).stream()
                     .filter(each -> call.arguments().contains(deployed.key(each)))
                     .toList();

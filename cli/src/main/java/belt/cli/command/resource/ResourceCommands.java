@@ -11,7 +11,9 @@ import org.jspecify.annotations.Nullable;
 public final class ResourceCommands implements Catalog {
     private static final List<String> NAMES =
             List.of(
-                    "secret set", "secret import", "secret create",
+                    "secret set",
+                    "secret import",
+                    "secret create",
                     "secret ls",
                     "secret inspect",
                     "secret rm",
@@ -38,8 +40,8 @@ public final class ResourceCommands implements Catalog {
         ResourceKind kind = ResourceKind.valueOf(words[0].toUpperCase(Locale.ROOT));
         return switch (words[1]) {
             case "set" -> new SecretSet();
-case "import" -> new SecretImport();
-case "ls" -> new ResourceLs(kind);
+            case "import" -> new SecretImport();
+            case "ls" -> new ResourceLs(kind);
             case "inspect" -> new ResourceInspect(kind);
             case "rm" -> new ResourceRm(kind);
             default -> kind.file().<Command>map(FileCreate::new).orElseGet(NetworkCreate::new);

@@ -27,7 +27,7 @@ final class ResourceLs implements Command {
             Opt.text("--format", "TEMPLATE")
                     .help("Docker-style format: json, table … or a template such as {{.Name}}");
     private final StoredSecrets stored = new StoredSecrets();
-private final ResourceKind kind;
+    private final ResourceKind kind;
 
     ResourceLs(ResourceKind kind) {
         this.kind = kind;
@@ -36,18 +36,24 @@ private final ResourceKind kind;
     @Override
     public Spec spec() {
         String name = kind.word() + " ls";
-        Spec spec = Spec.of(Spec.Group.SERVICES, name, "List the " + kind.word() + "s in the cluster")
-                .options(format, Globals.WATCH)
-                .example("belt " + name, "show which services use each one")
-                .example("belt " + name + " -o json", "print JSON")
-                .unrecorded();
-return kind == ResourceKind.SECRET ? stored.addTo(spec).example("belt secret ls -p shop", "list the stored secrets of a project") : spec;
+        Spec spec =
+                Spec.of(Spec.Group.SERVICES, name, "List the " + kind.word() + "s in the cluster")
+                        .options(format, Globals.WATCH)
+                        .example("belt " + name, "show which services use each one")
+                        .example("belt " + name + " -o json", "print JSON")
+                        .unrecorded();
+        return kind == ResourceKind.SECRET
+                ? stored.addTo(spec)
+                        .example("belt secret ls -p shop", "list the stored secrets of a project")
+                : spec;
     }
 
     @Override
     public int run(Call call) throws InterruptedException {
-        if (stored.areSelected(call)) { return stored.list(call, call.find(format)); }
-ClusterClient client = call.apis().manager().client();
+        if (stored.areSelected(call)) {
+            return stored.list(call, call.find(format));
+        }
+        ClusterClient client = call.apis().manager().client();
         List<ServiceResource> all = kind.list(client);
         View<ServiceResource> view = view(client.services().list());
         call.find(format)

@@ -17,26 +17,38 @@ import java.util.List;
 
 /// `belt secret rm`, `belt config rm` and `belt network rm`.
 final class ResourceRm implements Command {
-private final StoredSecrets stored = new StoredSecrets();
-private final ResourceKind kind;
+    private final StoredSecrets stored = new StoredSecrets();
+    private final ResourceKind kind;
 
-ResourceRm(ResourceKind kind) { this.kind = kind; }
+    ResourceRm(ResourceKind kind) {
+        this.kind = kind;
+    }
 
     @Override
     public Spec spec() {
-        Spec spec = Spec.of(
-                        Spec.Group.SERVICES,
-                        kind.word() + " rm",
-                        "Remove " + kind.word() + "s that no service uses")
-                .arguments("NAME…")
-                .example("belt " + kind.word() + " rm old", "remove it unless a service uses it");
-return kind == ResourceKind.SECRET ? stored.addTo(spec).example("belt secret rm -p shop API_KEY", "remove a stored secret of a project") : spec;
+        Spec spec =
+                Spec.of(
+                                Spec.Group.SERVICES,
+                                kind.word() + " rm",
+                                "Remove " + kind.word() + "s that no service uses")
+                        .arguments("NAME…")
+                        .example(
+                                "belt " + kind.word() + " rm old",
+                                "remove it unless a service uses it");
+        return kind == ResourceKind.SECRET
+                ? stored.addTo(spec)
+                        .example(
+                                "belt secret rm -p shop API_KEY",
+                                "remove a stored secret of a project")
+                : spec;
     }
 
     @Override
     public int run(Call call) throws InterruptedException {
-        if (stored.areSelected(call)) { return stored.remove(call); }
-Apis apis = call.apis();
+        if (stored.areSelected(call)) {
+            return stored.remove(call);
+        }
+        Apis apis = call.apis();
         ClusterClient client = apis.manager().client();
         List<ServiceResource> all = kind.list(client);
         List<ServiceResource> named =

@@ -1,14 +1,13 @@
 package belt.cli.command.resource;
 
-import belt.operations.applications.compose.DotEnvImport;
-import java.util.Optional;
-import belt.operations.workspace.invocation.RequestProblem;
-import belt.core.TextFile;
-
 import belt.cli.command.Call;
 import belt.cli.command.Command;
 import belt.cli.command.Spec;
 import belt.core.BeltException;
+import belt.core.TextFile;
+import belt.operations.applications.compose.DotEnvImport;
+import belt.operations.workspace.invocation.RequestProblem;
+import java.util.Optional;
 
 /// `belt secret import`.
 final class SecretImport implements Command {
@@ -18,12 +17,19 @@ final class SecretImport implements Command {
     @Override
     public Spec spec() {
         Spec spec =
-                Spec.of(Spec.Group.SERVICES, "secret import", "Store the variables of a .env file as a project's secrets")
+                Spec.of(
+                                Spec.Group.SERVICES,
+                                "secret import",
+                                "Store the variables of a .env file as a project's secrets")
                         .arguments("[FILE]")
                         .executingItsPlan()
                         .options(input.command)
-                        .example("belt secret import .env", "store its variables for the project in this directory")
-                        .example("belt secret import --from-command 'age -d -i key.txt env.age'", "import an encrypted file")
+                        .example(
+                                "belt secret import .env",
+                                "store its variables for the project in this directory")
+                        .example(
+                                "belt secret import --from-command 'age -d -i key.txt env.age'",
+                                "import an encrypted file")
                         .note(
                                 "FILE is read as Docker Compose reads .env; use - for standard input. Variables that belt itself needs, such as an"
                                         + " image tag, are skipped. See belt help secrets.");
@@ -41,10 +47,20 @@ final class SecretImport implements Command {
                 project,
                 stored -> {
                     DotEnvImport found =
-                            DotEnvImport.of(source, text, call.io().environment(), (names, variables) -> change.options.tryWith(call, names, variables), stored);
-                    found.skipped().forEach((name, why) -> call.out().warnOnce(name + " is not stored: " + why));
+                            DotEnvImport.of(
+                                    source,
+                                    text,
+                                    call.io().environment(),
+                                    (names, variables) ->
+                                            change.options.tryWith(call, names, variables),
+                                    stored);
+                    found.skipped()
+                            .forEach((name, why) ->
+                                    call.out().warnOnce(name + " is not stored: " + why));
                     if (found.values().isEmpty()) {
-                        throw new BeltException.InvalidInput(RequestProblem.BAD_VALUE, source + " has no variable that can be stored");
+                        throw new BeltException.InvalidInput(
+                                RequestProblem.BAD_VALUE,
+                                source + " has no variable that can be stored");
                     }
                     return found.values();
                 });

@@ -1,12 +1,11 @@
 package belt.cli.command.stack;
 
-import belt.operations.applications.compose.StoredNames;
-
 import belt.cli.command.Call;
 import belt.cli.command.Opt;
 import belt.core.BeltException;
 import belt.operations.applications.compose.Compose;
 import belt.operations.applications.compose.ComposeReader;
+import belt.operations.applications.compose.StoredNames;
 import belt.operations.workspace.file.FileProblem;
 import belt.operations.workspace.file.OperatorFile;
 import java.nio.file.Files;
@@ -28,12 +27,16 @@ final class ComposeOptions {
 
     /// Reads them, and reports the keys that a stack ignores.
     Compose read(Call call) {
-        Compose compose = reader(call).readStack(StoredNames.none()); compose.notices().forEach(call.out()::warn); return compose; }
+        Compose compose = reader(call).readStack(StoredNames.none());
+        compose.notices().forEach(call.out()::warn);
+        return compose;
+    }
 
-ComposeReader reader(Call call) {
-List<Path> given = call.get(variables).stream().map(call.io()::path).toList();
-return new ComposeReader(names(call), given, call.io().directory(), call.io().environment());
-}
+    ComposeReader reader(Call call) {
+        List<Path> given = call.get(variables).stream().map(call.io()::path).toList();
+        return new ComposeReader(
+                names(call), given, call.io().directory(), call.io().environment());
+    }
 
     /// Says which files `docker compose` would choose by itself. They stay unread, since they mostly hold the settings of a developer's machine.
     private static void nameUnread(Call call) {

@@ -1,12 +1,11 @@
 package belt.cli.command.stack;
 
-import belt.model.state.StoredSecret;
-
 import belt.client.Read;
 import belt.client.SharedFile;
 import belt.model.state.ImageTags;
 import belt.model.state.OpenAdoption;
 import belt.model.state.StackReleases;
+import belt.model.state.StoredSecret;
 import java.util.List;
 
 /// What the plan and the checks of a deployment usually read. A read that is missing here costs a round trip each time.
@@ -27,7 +26,7 @@ public final class PlanningReads {
                 Read.RESERVED_PORTS,
                 Read.resources(ImageTags.KIND, ImageTags.NAME),
                 Read.resources(OpenAdoption.KIND, stack),
-Read.resources(StoredSecret.KIND, StoredSecret.prefix(stack)),
+                Read.resources(StoredSecret.KIND, StoredSecret.prefix(stack)),
                 Read.resources(StackReleases.KIND, stack));
     }
 }

@@ -1,8 +1,5 @@
 package belt.cli.command.stack;
 
-import belt.operations.applications.compose.ComposeReader;
-import belt.operations.applications.compose.Reading;
-
 import belt.cli.command.Call;
 import belt.cli.command.Command;
 import belt.cli.command.Exit;
@@ -11,6 +8,8 @@ import belt.cli.command.Opt;
 import belt.cli.command.Spec;
 import belt.client.ClusterClient;
 import belt.core.BeltException;
+import belt.operations.applications.compose.ComposeReader;
+import belt.operations.applications.compose.Reading;
 import belt.operations.applications.deploy.Application;
 import belt.operations.applications.deploy.DeploymentWait;
 import belt.operations.applications.stack.Leftovers;
@@ -68,17 +67,27 @@ public final class StackDeploy implements Command {
     @Override
     public int run(Call call) throws InterruptedException {
         String name = stackName(call.argument(0));
-ComposeReader reader = compose.reader(call);
-Reading<Application> reading = Reading.begin(
-stored -> Application.read(call.io().environment(), call.out(), name, reader.readStack(stored), call.has(registryAuth)),
-() -> Reading.storedNames(call.apis().recentManager(), name));
-return DeployRun.replanning(call, () -> deploy(call, name, reading));
-}
+        ComposeReader reader = compose.reader(call);
+        Reading<Application> reading =
+                Reading.begin(
+                        stored ->
+                                Application.read(
+                                        call.io().environment(),
+                                        call.out(),
+                                        name,
+                                        reader.readStack(stored),
+                                        call.has(registryAuth)),
+                        () -> Reading.storedNames(call.apis().recentManager(), name));
+        return DeployRun.replanning(call, () -> deploy(call, name, reading));
+    }
 
-private int deploy(Call call, String name, Reading<Application> reading) throws InterruptedException {
-Application application = reading.settle(() -> Reading.storedNames(connect(call, name), name));
-application.compose().notices().forEach(call.out()::warnOnce);
-        ClusterClient manager = reading.usesVariables() ? call.apis().recentManager() : connect(call, name);
+    private int deploy(Call call, String name, Reading<Application> reading)
+            throws InterruptedException {
+        Application application =
+                reading.settle(() -> Reading.storedNames(connect(call, name), name));
+        application.compose().notices().forEach(call.out()::warnOnce);
+        ClusterClient manager =
+                reading.usesVariables() ? call.apis().recentManager() : connect(call, name);
         var options =
                 new StackPlanner.Options(
                         call.has(prune) ? Leftovers.PRUNE : Leftovers.KEEP, call.get(resolve));
@@ -105,11 +114,11 @@ application.compose().notices().forEach(call.out()::warnOnce);
     }
 
     private static ClusterClient connect(Call call, String name) throws InterruptedException {
-call.apis().readAhead(PlanningReads.of(name));
-return call.apis().manager().client();
-}
+        call.apis().readAhead(PlanningReads.of(name));
+        return call.apis().manager().client();
+    }
 
-/// @throws BeltException.InvalidInput if nothing in a cluster could be called so
+    /// @throws BeltException.InvalidInput if nothing in a cluster could be called so
     static String stackName(String word) {
         if (!word.matches("[a-zA-Z0-9][a-zA-Z0-9_.-]*")) {
             throw new BeltException.InvalidInput(

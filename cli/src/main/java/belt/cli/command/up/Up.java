@@ -1,8 +1,5 @@
 package belt.cli.command.up;
 
-import belt.operations.workspace.invocation.Invocation;
-import belt.operations.applications.compose.Reading;
-
 import belt.cli.command.Call;
 import belt.cli.command.Command;
 import belt.cli.command.Exit;
@@ -18,6 +15,7 @@ import belt.operations.Progress;
 import belt.operations.access.AccessWiring;
 import belt.operations.access.api.Apis;
 import belt.operations.applications.ApplicationsWiring;
+import belt.operations.applications.compose.Reading;
 import belt.operations.applications.deploy.DeploymentWait;
 import belt.operations.applications.stack.plan.StackPlan;
 import belt.operations.diagnosis.DiagnosisWiring;
@@ -29,6 +27,7 @@ import belt.operations.up.Feasibility;
 import belt.operations.up.UpWiring;
 import belt.operations.up.clusterfile.ClusterFile;
 import belt.operations.workspace.cluster.ClusterContext;
+import belt.operations.workspace.invocation.Invocation;
 import belt.operations.workspace.state.ClusterState;
 import belt.provider.ProviderType;
 import java.util.ArrayList;
@@ -157,15 +156,25 @@ final class Up implements Command {
     }
 
     private ComposePart readProject(Call call, ClusterFile file) throws InterruptedException {
-Invocation invocation = call.invocation();
-if (!call.workspace().clusters().contains(file.name())) {
-return ComposePart.of(invocation.environment(), invocation.out(), file, call.has(registryAuth));
-}
-return ComposePart.of(invocation.environment(), invocation.out(), file, call.has(registryAuth),
-project -> Reading.storedNames(new AccessWiring(invocation, call.workspace().require(file.name())).apis().recentManager(), project));
-}
+        Invocation invocation = call.invocation();
+        if (!call.workspace().clusters().contains(file.name())) {
+            return ComposePart.of(
+                    invocation.environment(), invocation.out(), file, call.has(registryAuth));
+        }
+        return ComposePart.of(
+                invocation.environment(),
+                invocation.out(),
+                file,
+                call.has(registryAuth),
+                project ->
+                        Reading.storedNames(
+                                new AccessWiring(invocation, call.workspace().require(file.name()))
+                                        .apis()
+                                        .recentManager(),
+                                project));
+    }
 
-private static void awaitServices(
+    private static void awaitServices(
             Call call, ClusterContext context, ComposePart compose, UpRounds.Applied applied)
             throws InterruptedException {
         Apis apis = new AccessWiring(context).apis();

@@ -1,10 +1,9 @@
 package belt.agent.backup;
 
-import belt.model.SecretReferences;
-
 import belt.agent.task.TaskWork;
 import belt.core.Deadline;
 import belt.core.shell.PackageScripts;
+import belt.model.SecretReferences;
 import belt.model.StagedCopy;
 import belt.model.backup.BackupEvent;
 import belt.model.backup.BackupJobMigration;
@@ -160,7 +159,10 @@ record BackupTask(BackupHost host, TaskWork work) {
                                 "TMPDIR",
                                 scratch.toString()));
         Stream.concat(
-                        SecretReferences.resolve(work.spec().container(), work.storedSecrets()::require).env().stream(),
+                        SecretReferences.resolve(
+                                work.spec().container(), work.storedSecrets()::require)
+                                .env()
+                                .stream(),
                         Files.exists(credentials)
                                 ? Files.readAllLines(credentials).stream()
                                 : Stream.empty())

@@ -1,7 +1,5 @@
 package belt.agent.backup;
 
-import belt.model.SecretReferences;
-
 import belt.core.json.JsonObject;
 import belt.engine.NewContainer;
 import belt.model.ContainerSpec;
@@ -10,6 +8,7 @@ import belt.model.LogDriver;
 import belt.model.Mount;
 import belt.model.ProjectMount;
 import belt.model.Resources;
+import belt.model.SecretReferences;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -95,7 +94,13 @@ record DrillContainer(InspectedContainer original, List<Copy> copies) {
                         .selinuxRelabel(relabel)
                         .build();
         return new NewContainer(
-                name, spec, config.has("Labels", SecretReferences.LABEL) ? Map.of(SecretReferences.LABEL, config.text("Labels", SecretReferences.LABEL)) : Map.of(),
+                name,
+                spec,
+                config.has("Labels", SecretReferences.LABEL)
+                        ? Map.of(
+                                SecretReferences.LABEL,
+                                config.text("Labels", SecretReferences.LABEL))
+                        : Map.of(),
                 new Resources(
                         host.number("NanoCpus"),
                         host.number("Memory"),

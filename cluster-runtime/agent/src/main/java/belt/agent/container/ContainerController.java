@@ -1,8 +1,5 @@
 package belt.agent.container;
 
-import belt.model.SecretReferences;
-import belt.model.SecretValues;
-
 import belt.agent.bind.FileUser;
 import belt.agent.bind.ProjectFiles;
 import belt.agent.sqlite.LogCheckpoint;
@@ -23,6 +20,8 @@ import belt.model.ContainerStatus;
 import belt.model.PortConfig;
 import belt.model.ProjectMount;
 import belt.model.PullLogin;
+import belt.model.SecretReferences;
+import belt.model.SecretValues;
 import belt.model.TaskId;
 import belt.model.TaskOption;
 import belt.model.TaskStatus;
@@ -61,10 +60,11 @@ final class ContainerController implements Controller, ContainerWatch.Watcher {
 
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition changed = lock.newCondition();
-    /// The values that this process has fetched for the container; null until then.
-private volatile @Nullable SecretValues stored;
 
-private volatile @Nullable String made;
+    /// The values that this process has fetched for the container; null until then.
+    private volatile @Nullable SecretValues stored;
+
+    private volatile @Nullable String made;
     private volatile boolean watching;
     private @Nullable ContainerState last;
     private boolean gone;
@@ -126,8 +126,10 @@ private volatile @Nullable String made;
 
     @Override
     public Observation prepare() throws InterruptedException {
-        Optional<ContainerState> inherited = findInherited(); if (inherited.isPresent()
-&& (inherited.get().name().equals(work.name()) || TaskLabels.hasValues(inherited.get(), storedSecrets()))
+        Optional<ContainerState> inherited = findInherited();
+        if (inherited.isPresent()
+                && (inherited.get().name().equals(work.name())
+                        || TaskLabels.hasValues(inherited.get(), storedSecrets()))
                 && sharedNetwork.isCurrent(inherited.get())
                 && (projectFiles == null
                         || projectFiles.canUpdate(
@@ -206,25 +208,28 @@ private volatile @Nullable String made;
     }
 
     private NewContainer wanted() throws InterruptedException {
-        return sharedNetwork.join(inputs().prepare(storedSecrets())); }
+        return sharedNetwork.join(inputs().prepare(storedSecrets()));
+    }
 
-private SecretValues storedSecrets() throws InterruptedException {
-SecretValues known = stored;
-if (known == null) {
-known = work.storedSecrets();
-stored = known;
-}
-return known;
-}
+    private SecretValues storedSecrets() throws InterruptedException {
+        SecretValues known = stored;
+        if (known == null) {
+            known = work.storedSecrets();
+            stored = known;
+        }
+        return known;
+    }
 
-/// A message of the engine or of a health check as a task's error may have it. After a restart of beltd the values are unknown.
-private String withoutSecrets(String message) {
-SecretValues known = stored;
-if (known != null) {
-return known.hideIn(message);
-}
-return message.isEmpty() || SecretReferences.in(work.spec().container()).isEmpty() ? message : "the message may contain a stored secret";
-}
+    /// A message of the engine or of a health check as a task's error may have it. After a restart of beltd the values are unknown.
+    private String withoutSecrets(String message) {
+        SecretValues known = stored;
+        if (known != null) {
+            return known.hideIn(message);
+        }
+        return message.isEmpty() || SecretReferences.in(work.spec().container()).isEmpty()
+                ? message
+                : "the message may contain a stored secret";
+    }
 
     @Override
     public Observation start() throws InterruptedException {
@@ -318,7 +323,8 @@ return message.isEmpty() || SecretReferences.in(work.spec().container()).isEmpty
             throw e;
         } catch (BeltException e) {
             throw new BeltException.OperationFailed(
-                    EngineProblem.FAILED, TaskStatus.START_FAILED + withoutSecrets(String.valueOf(e.getMessage())));
+                    EngineProblem.FAILED,
+                    TaskStatus.START_FAILED + withoutSecrets(String.valueOf(e.getMessage())));
         }
     }
 
@@ -438,7 +444,10 @@ return message.isEmpty() || SecretReferences.in(work.spec().container()).isEmpty
         Exit plain = Exit.of(state.exitCode(), observe(state));
         return state.error().isEmpty() || plain.error().isEmpty()
                 ? plain
-                : new Exit(plain.code(), plain.error() + ": " + withoutSecrets(state.error()), plain.seen());
+                : new Exit(
+                        plain.code(),
+                        plain.error() + ": " + withoutSecrets(state.error()),
+                        plain.seen());
     }
 
     /// Stops a container that became unhealthy, as Swarm does, so that a replacement can start.
@@ -467,7 +476,8 @@ return message.isEmpty() || SecretReferences.in(work.spec().container()).isEmpty
                 left);
     }
 
-    private String lastCheck(ContainerState state) { return withoutSecrets(state.check())
+    private String lastCheck(ContainerState state) {
+        return withoutSecrets(state.check())
                 .lines()
                 .filter(line -> !line.isBlank())
                 .findFirst()

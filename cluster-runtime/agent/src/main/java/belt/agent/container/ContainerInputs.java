@@ -1,7 +1,5 @@
 package belt.agent.container;
 
-import belt.model.SecretValues;
-
 import belt.agent.bind.FileUser;
 import belt.agent.bind.ProjectFiles;
 import belt.agent.task.TaskTemplate;
@@ -12,6 +10,7 @@ import belt.model.ContainerSpec;
 import belt.model.Dialect.Rule;
 import belt.model.Mount;
 import belt.model.NetworkAttachment;
+import belt.model.SecretValues;
 import belt.model.TaskId;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,7 +39,11 @@ record ContainerInputs(
                             .mounts(projectFiles.prepare(filled, FileUser.of(work, creator)))
                             .build();
         }
-        return plan().container( filled.change().image(images.engineName(filled.image())).build(), files, places, stored);
+        return plan().container(
+                        filled.change().image(images.engineName(filled.image())).build(),
+                        files,
+                        places,
+                        stored);
     }
 
     /// Brings the files up to date before each start.

@@ -1,7 +1,5 @@
 package belt.agent.container;
 
-import belt.model.SecretValues;
-
 import belt.agent.container.ContainerNetworks.EngineSide;
 import belt.agent.task.Observation;
 import belt.agent.task.TaskWork;
@@ -18,6 +16,7 @@ import belt.model.NetworkAttachment;
 import belt.model.NetworkAttachmentConfig;
 import belt.model.PortConfig;
 import belt.model.PublishMode;
+import belt.model.SecretValues;
 import belt.model.TaskSpec;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -46,7 +45,8 @@ record ContainerPlan(TaskWork work) {
     /// @param filled its spec, with templates and the sources of mounts resolved
     /// @param files mounts of its secrets and configs
     /// @param places one for each of {@link #attachments}
-    NewContainer container(ContainerSpec filled, List<Mount> files, List<Place> places, SecretValues stored) {
+    NewContainer container(
+            ContainerSpec filled, List<Mount> files, List<Place> places, SecretValues stored) {
         TaskSpec spec = work.spec().task();
 
         // The ingress network provides published ports and outbound traffic: the engine publishes

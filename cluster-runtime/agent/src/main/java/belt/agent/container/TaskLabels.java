@@ -1,12 +1,11 @@
 package belt.agent.container;
 
-import belt.model.SecretReferences;
-import belt.model.SecretValues;
-
 import belt.agent.task.TaskWork;
 import belt.engine.ContainerState;
 import belt.engine.TaskNames;
 import belt.model.NodeId;
+import belt.model.SecretReferences;
+import belt.model.SecretValues;
 import belt.model.TaskId;
 import java.util.HashMap;
 import java.util.Map;
@@ -29,14 +28,17 @@ final class TaskLabels {
         labels.put("com.docker.swarm.service.id", work.task().serviceId().value());
         labels.put(SERVICE_NAME, work.spec().name());
         if (!stored.values().isEmpty()) {
-labels.put(SecretReferences.LABEL, Long.toString(stored.version()));
-}
-return labels; }
+            labels.put(SecretReferences.LABEL, Long.toString(stored.version()));
+        }
+        return labels;
+    }
 
-/// Whether the container was created with these values, which it keeps when it starts again.
-static boolean hasValues(ContainerState container, SecretValues stored) {
-return stored.values().isEmpty() || Long.toString(stored.version()).equals(container.labels().get(SecretReferences.LABEL));
-}
+    /// Whether the container was created with these values, which it keeps when it starts again.
+    static boolean hasValues(ContainerState container, SecretValues stored) {
+        return stored.values().isEmpty()
+                || Long.toString(stored.version())
+                        .equals(container.labels().get(SecretReferences.LABEL));
+    }
 
     /// The task that created the container. The paths of its secrets and name files contain this ID.
     static TaskId creator(ContainerState container) {

@@ -81,7 +81,8 @@ final class ExecController implements Controller, ExecWatch.Watched {
     public Observation start() throws InterruptedException {
         if (!folder.started()) {
             var plan = new ExecPlan(work, work.storedSecrets());
-startLimiter.launch(() -> { launch(plan);
+            startLimiter.launch(() -> {
+                launch(plan);
                 return true;
             });
         }

@@ -1,7 +1,5 @@
 package belt.agent.exec;
 
-import belt.model.SecretValues;
-
 import belt.agent.problem.AgentProblem;
 import belt.agent.task.TaskTemplate;
 import belt.agent.task.TaskWork;
@@ -12,6 +10,7 @@ import belt.linux.NetNamespace;
 import belt.model.ContainerSpec;
 import belt.model.FileKind;
 import belt.model.Resources;
+import belt.model.SecretValues;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -41,9 +40,15 @@ final class ExecPlan {
     private final ContainerSpec spec;
 
     /// For checks, whose errors must not contain a stored secret.
-ExecPlan(TaskWork work) { this.work = work; this.spec = new TaskTemplate(work).filledSpec(); }
+    ExecPlan(TaskWork work) {
+        this.work = work;
+        this.spec = new TaskTemplate(work).filledSpec();
+    }
 
-ExecPlan(TaskWork work, SecretValues stored) { this.work = work; this.spec = new TaskTemplate(work).filledSpec(stored); }
+    ExecPlan(TaskWork work, SecretValues stored) {
+        this.work = work;
+        this.spec = new TaskTemplate(work).filledSpec(stored);
+    }
 
     /// The program and its arguments.
     ///

@@ -1,8 +1,5 @@
 package belt.agent.files;
 
-import belt.model.SecretReferences;
-import belt.model.SecretValues;
-
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -12,6 +9,8 @@ import belt.agent.task.TaskWork;
 import belt.core.BeltException;
 import belt.core.Bytes;
 import belt.model.FileReference;
+import belt.model.SecretReferences;
+import belt.model.SecretValues;
 import belt.model.TemplateField;
 import java.util.List;
 import java.util.Map;
@@ -76,7 +75,10 @@ record FileTemplate(TaskWork work, Map<String, Bytes> contents, SecretValues sto
                         .reduce((_, last) -> last)
                         .map(each -> each.substring(name.length() + 1))
                         .orElse("");
-        return Optional.of(bytewise(SecretReferences.resolve(new TaskTemplate(work).fill(value), stored::require)));
+        return Optional.of(
+                bytewise(
+                        SecretReferences.resolve(
+                                new TaskTemplate(work).fill(value), stored::require)));
     }
 
     private static String bytewise(String text) {

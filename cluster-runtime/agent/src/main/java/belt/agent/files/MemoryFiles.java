@@ -1,19 +1,18 @@
 package belt.agent.files;
 
-import belt.core.codec.RecordCodec;
-import belt.model.SecretValues;
-
 import belt.agent.problem.AgentProblem;
 import belt.agent.task.TaskFiles;
 import belt.agent.task.TaskWork;
 import belt.api.TaskMessage.FileReply;
 import belt.core.BeltException;
 import belt.core.Bytes;
+import belt.core.codec.RecordCodec;
 import belt.linux.Command;
 import belt.linux.MountTable;
 import belt.model.ContainerSpec;
 import belt.model.FileKind;
 import belt.model.FileReference;
+import belt.model.SecretValues;
 import belt.model.TaskId;
 import java.io.IOException;
 import java.nio.channels.ClosedByInterruptException;
@@ -85,11 +84,13 @@ public final class MemoryFiles implements TaskFiles {
     }
 
     @Override
-public SecretValues storedSecrets(TaskWork work) throws InterruptedException {
-return RecordCodec.of(SecretValues.class).decode(requests.ask(work.id(), SecretValues.FILE).content().toArray());
-}
+    public SecretValues storedSecrets(TaskWork work) throws InterruptedException {
+        return RecordCodec.of(SecretValues.class)
+                .decode(requests.ask(work.id(), SecretValues.FILE).content().toArray());
+    }
 
-@Override public void link(TaskId creator, TaskId task) throws InterruptedException {
+    @Override
+    public void link(TaskId creator, TaskId task) throws InterruptedException {
         lock.lockInterruptibly();
         try {
             delete(home(creator));
@@ -116,8 +117,10 @@ return RecordCodec.of(SecretValues.class).decode(requests.ask(work.id(), SecretV
                 raw.put(file.id(), reply.content());
             }
         }
-        boolean templated = replies.values().stream().anyMatch(reply -> !reply.template().isEmpty());
-var template = new FileTemplate(work, raw, templated ? work.storedSecrets() : SecretValues.NONE);
+        boolean templated =
+                replies.values().stream().anyMatch(reply -> !reply.template().isEmpty());
+        var template =
+                new FileTemplate(work, raw, templated ? work.storedSecrets() : SecretValues.NONE);
         var contents = new ArrayList<Content>();
         for (FileKind kind : FileKind.values()) {
             for (FileReference file :

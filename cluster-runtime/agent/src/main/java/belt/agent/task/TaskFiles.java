@@ -1,8 +1,7 @@
 package belt.agent.task;
 
-import belt.model.SecretValues;
-
 import belt.core.BeltException;
+import belt.model.SecretValues;
 import belt.model.TaskId;
 import java.nio.file.Path;
 import java.util.function.Predicate;
@@ -31,13 +30,13 @@ public interface TaskFiles {
     Path place(TaskWork work) throws InterruptedException;
 
     /// The current values of the stored secrets that a task's container refers to.
-///
-/// @throws BeltException.Unreachable if the leader cannot be reached at the moment
-default SecretValues storedSecrets(TaskWork work) throws InterruptedException {
-throw new BeltException.Bug("task " + work.name() + " has stored secrets");
-}
+    ///
+    /// @throws BeltException.Unreachable if the leader cannot be reached at the moment
+    default SecretValues storedSecrets(TaskWork work) throws InterruptedException {
+        throw new BeltException.Bug("task " + work.name() + " has stored secrets");
+    }
 
-/// Makes a task's files available at the paths of the ended task that created its container.
+    /// Makes a task's files available at the paths of the ended task that created its container.
     default void link(TaskId creator, TaskId task) throws InterruptedException {}
 
     /// Removes the files of a task that has ended.

@@ -1,12 +1,11 @@
 package belt.agent.task;
 
-import belt.model.SecretReferences;
-import belt.model.SecretValues;
-
 import belt.agent.problem.AgentProblem;
 import belt.core.BeltException;
 import belt.model.ContainerSpec;
 import belt.model.Mount;
+import belt.model.SecretReferences;
+import belt.model.SecretValues;
 import belt.model.TaskOption;
 import belt.model.TemplateField;
 import belt.model.TemplateValues;
@@ -52,11 +51,11 @@ public final class TaskTemplate {
     }
 
     /// The same with the values of its stored secrets, in which no template is expanded.
-public ContainerSpec filledSpec(SecretValues stored) {
-return SecretReferences.resolve(filledSpec(), stored::require);
-}
+    public ContainerSpec filledSpec(SecretValues stored) {
+        return SecretReferences.resolve(filledSpec(), stored::require);
+    }
 
-/// The generic resources assigned to the task, in Swarm's form: `DOCKER_RESOURCE_SSD=2`, or
+    /// The generic resources assigned to the task, in Swarm's form: `DOCKER_RESOURCE_SSD=2`, or
     /// `DOCKER_RESOURCE_GPU=UUID1,UUID2` if they have names.
     private Stream<String> resources() {
         return work

@@ -1,11 +1,10 @@
 package belt.agent.task;
 
-import belt.model.SecretReferences;
-import belt.model.SecretValues;
-
 import belt.api.TaskMessage.AssignedTask;
 import belt.model.Dialect;
 import belt.model.PortConfig;
+import belt.model.SecretReferences;
+import belt.model.SecretValues;
 import belt.model.ServiceSpec;
 import belt.model.ServiceVolumes;
 import belt.model.TaskId;
@@ -30,13 +29,15 @@ public record TaskWork(
     }
 
     /// Asks the leader, unless the container refers to none.
-///
-/// @throws belt.core.BeltException.Unreachable if the leader cannot be reached at the moment
-public SecretValues storedSecrets() throws InterruptedException {
-return SecretReferences.in(spec.container()).isEmpty() ? SecretValues.NONE : files.storedSecrets(this);
-}
+    ///
+    /// @throws belt.core.BeltException.Unreachable if the leader cannot be reached at the moment
+    public SecretValues storedSecrets() throws InterruptedException {
+        return SecretReferences.in(spec.container()).isEmpty()
+                ? SecretValues.NONE
+                : files.storedSecrets(this);
+    }
 
-/// Whether it has secrets or configs.
+    /// Whether it has secrets or configs.
     public boolean hasFiles() {
         return spec.task().container().files().findAny().isPresent();
     }

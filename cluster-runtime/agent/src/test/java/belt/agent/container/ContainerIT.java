@@ -1,9 +1,5 @@
 package belt.agent.container;
 
-import belt.core.Secret;
-import belt.model.SecretReferences;
-import belt.model.SecretValues;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -20,6 +16,7 @@ import belt.agent.testing.TestNode;
 import belt.agent.testing.Wait;
 import belt.api.TaskMessage.AssignedTask;
 import belt.core.RandomId;
+import belt.core.Secret;
 import belt.engine.ContainerState;
 import belt.engine.ContainerTrial;
 import belt.engine.EngineChecks;
@@ -35,6 +32,8 @@ import belt.model.PrivatePort;
 import belt.model.Protocol;
 import belt.model.PublishMode;
 import belt.model.Resources;
+import belt.model.SecretReferences;
+import belt.model.SecretValues;
 import belt.model.ServiceId;
 import belt.model.ServiceMode;
 import belt.model.ServiceSpec;
@@ -233,28 +232,40 @@ class ContainerIT {
     }
 
     @Test
-void aContainerIsNotContinuedWithAnEarlierStoredSecret() throws Exception {
-try (var leader = new FakeFiles().with(new SecretValues(Map.of("CODE", Secret.of("3")), 1))) {
-node.close();
-node = newNode(leader.files);
-ServiceSpec spec = shell("exit " + SecretReferences.to("CODE"));
-String first = RandomId.next();
-node.run(first, spec);
-TaskStatus earlier = node.await(first, TaskState.FAILED);
-assertThat(earlier.error()).isEqualTo("task: non-zero exit (3)");
+    void aContainerIsNotContinuedWithAnEarlierStoredSecret() throws Exception {
+        try (var leader =
+                new FakeFiles().with(new SecretValues(Map.of("CODE", Secret.of("3")), 1))) {
+            node.close();
+            node = newNode(leader.files);
+            ServiceSpec spec = shell("exit " + SecretReferences.to("CODE"));
+            String first = RandomId.next();
+            node.run(first, spec);
+            TaskStatus earlier = node.await(first, TaskState.FAILED);
+            assertThat(earlier.error()).isEqualTo("task: non-zero exit (3)");
 
-leader.with(new SecretValues(Map.of("CODE", Secret.of("4")), 2));
-AssignedTask next = Specs.task(task, TaskState.RUNNING);
-node.assign(spec, new AssignedTask(next.id(), next.serviceId(), next.specVersion(), next.slot(), next.desired(), List.of(), earlier.containerId(), null));
+            leader.with(new SecretValues(Map.of("CODE", Secret.of("4")), 2));
+            AssignedTask next = Specs.task(task, TaskState.RUNNING);
+            node.assign(
+                    spec,
+                    new AssignedTask(
+                            next.id(),
+                            next.serviceId(),
+                            next.specVersion(),
+                            next.slot(),
+                            next.desired(),
+                            List.of(),
+                            earlier.containerId(),
+                            null));
 
-TaskStatus later = node.await(task, TaskState.FAILED);
-assertThat(later.error()).isEqualTo("task: non-zero exit (4)");
-assertThat(later.containerId()).isNotEqualTo(earlier.containerId());
-node.remove(first);
-}
-}
+            TaskStatus later = node.await(task, TaskState.FAILED);
+            assertThat(later.error()).isEqualTo("task: non-zero exit (4)");
+            assertThat(later.containerId()).isNotEqualTo(earlier.containerId());
+            node.remove(first);
+        }
+    }
 
-@Test void filesCanBeCopiedFromAnExitedComposeContainerWithSecrets() throws Exception {
+    @Test
+    void filesCanBeCopiedFromAnExitedComposeContainerWithSecrets() throws Exception {
         try (var leader = new FakeFiles().with("key", "", "hunter2")) {
             node.close();
             node = newNode(leader.files);

@@ -1,7 +1,5 @@
 package belt.agent.container;
 
-import belt.model.SecretValues;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import belt.agent.container.ContainerNetworks.EngineSide;
@@ -9,6 +7,7 @@ import belt.agent.testing.Specs;
 import belt.engine.plugin.NetworkPlugin;
 import belt.model.Dialect;
 import belt.model.NetworkAttachment;
+import belt.model.SecretValues;
 import belt.model.ServiceSpec;
 import java.util.List;
 import java.util.Map;

@@ -1,14 +1,13 @@
 package belt.agent.testing;
 
-import belt.core.codec.RecordCodec;
-import belt.model.SecretValues;
-
 import belt.agent.files.FileRequests;
 import belt.agent.files.MemoryFiles;
 import belt.api.Message;
 import belt.api.TaskMessage;
 import belt.api.TaskMessage.FileReply;
 import belt.core.Bytes;
+import belt.core.codec.RecordCodec;
+import belt.model.SecretValues;
 import belt.model.TaskId;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -42,12 +41,13 @@ public final class FakeFiles implements AutoCloseable {
     }
 
     public FakeFiles with(SecretValues values) {
-var bytes = Bytes.of(RecordCodec.of(SecretValues.class).encode(values));
-stored.put(SecretValues.FILE, new FileReply(new TaskId(""), SecretValues.FILE, "", bytes, ""));
-return this;
-}
+        var bytes = Bytes.of(RecordCodec.of(SecretValues.class).encode(values));
+        stored.put(
+                SecretValues.FILE, new FileReply(new TaskId(""), SecretValues.FILE, "", bytes, ""));
+        return this;
+    }
 
-/// Sets whether the leader is unreachable.
+    /// Sets whether the leader is unreachable.
     public void away(boolean yes) {
         away = yes;
     }

@@ -1,6 +1,5 @@
 package belt.control.deploy;
 
-import belt.core.Secret;
 import belt.control.allocator.IngressNetwork;
 import belt.control.image.ImagePlatforms;
 import belt.control.ops.ClaimOps;
@@ -10,6 +9,7 @@ import belt.control.ops.ServiceOps;
 import belt.control.problem.ControlProblem;
 import belt.control.wait.Failed;
 import belt.core.BeltException;
+import belt.core.Secret;
 import belt.core.Words;
 import belt.model.Network;
 import belt.model.NetworkSpec;
@@ -78,18 +78,18 @@ public record ObjectWrites(Store store, ServiceOps services, ImagePlatforms plat
     }
 
     public void setSecret(Proposer log, String project, String name, Secret value) {
-if (!services.through(log).secrets().set(project, name, value)) {
-throw new StateWriter.Stale();
-}
-}
+        if (!services.through(log).secrets().set(project, name, value)) {
+            throw new StateWriter.Stale();
+        }
+    }
 
-public void removeSecret(Proposer log, String project, String name) {
-if (!services.through(log).secrets().remove(project, name)) {
-throw new StateWriter.Stale();
-}
-}
+    public void removeSecret(Proposer log, String project, String name) {
+        if (!services.through(log).secrets().remove(project, name)) {
+            throw new StateWriter.Stale();
+        }
+    }
 
-Service require(ServiceId id) {
+    Service require(ServiceId id) {
         return store.read(view -> view.service(id))
                 .orElseThrow(() ->
                         new Failed(

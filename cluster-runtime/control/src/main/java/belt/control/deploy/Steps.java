@@ -1,10 +1,7 @@
 package belt.control.deploy;
 
-import belt.control.secret.ValueHistories;
 import belt.control.secret.StoredSecrets;
-import belt.model.deploy.request.DeploymentStep.RenewSecrets;
-import belt.model.deploy.request.DeploymentStep.RemoveSecret;
-import belt.model.deploy.request.DeploymentStep.SetSecret;
+import belt.control.secret.ValueHistories;
 import belt.control.wait.Failed;
 import belt.control.wait.JobRun;
 import belt.core.BeltException;
@@ -38,11 +35,14 @@ import belt.model.deploy.request.DeploymentStep.ReleaseClaim;
 import belt.model.deploy.request.DeploymentStep.ReleasePorts;
 import belt.model.deploy.request.DeploymentStep.RemoveFile;
 import belt.model.deploy.request.DeploymentStep.RemoveNetwork;
+import belt.model.deploy.request.DeploymentStep.RemoveSecret;
 import belt.model.deploy.request.DeploymentStep.RemoveService;
+import belt.model.deploy.request.DeploymentStep.RenewSecrets;
 import belt.model.deploy.request.DeploymentStep.ReplaceNetwork;
 import belt.model.deploy.request.DeploymentStep.RerunJob;
 import belt.model.deploy.request.DeploymentStep.ReserveClaim;
 import belt.model.deploy.request.DeploymentStep.RestartService;
+import belt.model.deploy.request.DeploymentStep.SetSecret;
 import belt.model.deploy.request.DeploymentStep.SkipUnlessReplaced;
 import belt.model.deploy.request.DeploymentStep.StoreReleases;
 import belt.model.deploy.request.DeploymentStep.StoreTags;
@@ -182,19 +182,30 @@ record Steps(
                 return name(ClusterImage.find(reference).orElseThrow());
             }
             case SetSecret(var name, var value) -> {
-if (objects.services().secrets().hasValue(request.stack(), name, value)) {
-writer.store(writer.state().advanced().noting(Report.Line.note(name + " already has this value")));
-} else {
-objects.setSecret(log, request.stack(), name, value);
-}
-}
-case RemoveSecret(var name) ->
-ifPresent(read(view -> new StoredSecrets(view, request.stack()).find(name)), _ -> objects.removeSecret(log, request.stack(), name));
-case RenewSecrets(var id, var names) ->
-ifPresent(
-read(view -> view.service(id).filter(service -> !service.spec().job() && new StoredSecrets(view, request.stack()).isBehind(service, names))),
-service -> objects.change(log, service, ServiceSpec::forceUpdated));
-case BeginAdoption begin -> adoption().begin(begin);
+                if (objects.services().secrets().hasValue(request.stack(), name, value)) {
+                    writer.store(
+                            writer.state()
+                                    .advanced()
+                                    .noting(Report.Line.note(name + " already has this value")));
+                } else {
+                    objects.setSecret(log, request.stack(), name, value);
+                }
+            }
+            case RemoveSecret(var name) ->
+                    ifPresent(
+                            read(view -> new StoredSecrets(view, request.stack()).find(name)),
+                            _ -> objects.removeSecret(log, request.stack(), name));
+            case RenewSecrets(var id, var names) ->
+                    ifPresent(
+                            read(view ->
+                                    view.service(id)
+                                            .filter(service ->
+                                                    !service.spec().job()
+                                                            && new StoredSecrets(
+                                                                            view, request.stack())
+                                                                    .isBehind(service, names))),
+                            service -> objects.change(log, service, ServiceSpec::forceUpdated));
+            case BeginAdoption begin -> adoption().begin(begin);
             case OrderNode(var order) -> {
                 return adoption().order(order);
             }
@@ -348,9 +359,9 @@ case BeginAdoption begin -> adoption().begin(begin);
                 read(view -> {
                     var releases = new Releases(view, request.stack());
                     var actions = new ArrayList<>(releases.recordUnfinished(request.id()));
-if (next == null) {
-actions.addAll(new ValueHistories(view).forgetting(request.stack()));
-}
+                    if (next == null) {
+                        actions.addAll(new ValueHistories(view).forgetting(request.stack()));
+                    }
                     actions.addAll(
                             releases.replace(
                                     fits

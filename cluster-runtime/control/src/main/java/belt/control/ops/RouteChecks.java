@@ -1,7 +1,5 @@
 package belt.control.ops;
 
-import belt.model.SecretReferences;
-
 import belt.control.problem.ControlProblem;
 import belt.core.BeltException;
 import belt.core.Secret;
@@ -13,6 +11,7 @@ import belt.model.Node;
 import belt.model.NodeState;
 import belt.model.PortConfig;
 import belt.model.Protocol;
+import belt.model.SecretReferences;
 import belt.model.Service;
 import belt.model.ServiceId;
 import belt.model.ServiceSpec;
@@ -210,10 +209,13 @@ public final class RouteChecks {
                                         ControlProblem.FILE_MISSING,
                                         "there is no " + kind + " " + name));
         if (file.labels().containsKey(SecretReferences.LABEL)) {
-throw new BeltException.InvalidInput(ControlProblem.INVALID_SPEC,
-"routes cannot use stored secrets; create it with belt " + kind + " create, and declare it as external");
-}
-Cluster cluster = Optional.ofNullable(view.cluster()).orElseThrow(SwarmTexts::noCluster);
+            throw new BeltException.InvalidInput(
+                    ControlProblem.INVALID_SPEC,
+                    "routes cannot use stored secrets; create it with belt "
+                            + kind
+                            + " create, and declare it as external");
+        }
+        Cluster cluster = Optional.ofNullable(view.cluster()).orElseThrow(SwarmTexts::noCluster);
         return new String(
                 DataKey.of(cluster.dataKey()).open(file.sealed(), file.id()).toArray(),
                 StandardCharsets.UTF_8);

@@ -1,8 +1,8 @@
 package belt.control.ops;
 
-import belt.control.secret.ValueHistories;
-import belt.control.secret.StoredSecrets;
 import belt.control.orchestrator.SpecRules;
+import belt.control.secret.StoredSecrets;
+import belt.control.secret.ValueHistories;
 import belt.control.update.UpdateTexts;
 import belt.core.RandomId;
 import belt.core.Secret;
@@ -74,11 +74,11 @@ public final class ServiceOps {
     }
 
     /// With the same proposer.
-public StoredSecretOps secrets() {
-return new StoredSecretOps(store, commit, conflicts);
-}
+    public StoredSecretOps secrets() {
+        return new StoredSecretOps(store, commit, conflicts);
+    }
 
-/// @throws belt.core.BeltException.InvalidInput if the cluster cannot hold the service's tasks
+    /// @throws belt.core.BeltException.InvalidInput if the cluster cannot hold the service's tasks
     public void requireCapacity(ServiceSpec spec) {
         store.read(view -> {
             capacity.check(view, spec);
@@ -143,7 +143,8 @@ return new StoredSecretOps(store, commit, conflicts);
                             changed(
                                             before,
                                             spec.withImageOf(before.spec())
-                                                    .withRestartOf(before.spec()).keepingRotationsOf(before.spec()))
+                                                    .withRestartOf(before.spec())
+                                                    .keepingRotationsOf(before.spec()))
                                     .withPorts(ports.choose(view, id, spec)));
                 });
     }
@@ -254,13 +255,14 @@ return new StoredSecretOps(store, commit, conflicts);
     /// @return false if the name was taken, or the version has changed in the meantime
     /// @throws belt.core.BeltException if a secret, config or network was removed in the meantime
     private boolean isStored(Service service, long version, boolean releasesClaims) {
-        if (!service.spec().hasRoutes() && store.read(view -> StoredSecrets.usedBy(view, service.spec())).isEmpty()) {
+        if (!service.spec().hasRoutes()
+                && store.read(view -> StoredSecrets.usedBy(view, service.spec())).isEmpty()) {
             return isCommitted(service, version, releasesClaims);
         }
         synchronized (conflicts) {
             store.read(view -> {
                 RouteChecks.check(view, service.id(), service.spec());
-StoredSecrets.check(view, service.spec());
+                StoredSecrets.check(view, service.spec());
                 return true;
             });
             return isCommitted(service, version, releasesClaims);
@@ -287,7 +289,7 @@ StoredSecrets.check(view, service.spec());
 
     private static void checkReferences(View view, ServiceId id, ServiceSpec spec) {
         FileReferences.check(view, spec);
-StoredSecrets.check(view, spec);
+        StoredSecrets.check(view, spec);
         NetworkReferences.check(view, id, spec);
         RouteChecks.check(view, id, spec);
         var features = new ArrayList<>(ContainerFeatures.CURRENT.requiredBy(spec.container()));
@@ -317,7 +319,7 @@ StoredSecrets.check(view, spec);
             actions.add(new Action.RequireNetworks(networks));
         }
         actions.addAll(PortUses.record(view, service));
-actions.addAll(new ValueHistories(view).noting(service));
+        actions.addAll(new ValueHistories(view).noting(service));
         actions.addAll(ServiceClaims.created(view, service));
         List<Action.RemoveClaim> released =
                 releasesClaims ? ServiceClaims.released(view, service) : List.of();

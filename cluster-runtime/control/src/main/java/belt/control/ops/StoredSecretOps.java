@@ -1,32 +1,31 @@
 package belt.control.ops;
 
-import java.util.ArrayList;
+import belt.control.problem.ControlProblem;
+import belt.control.secret.StoredSecrets;
+import belt.control.secret.ValueHistories;
 import belt.core.BeltException;
 import belt.core.ByteSize;
-import belt.store.ChangeAuthor;
-import belt.control.problem.ControlProblem;
-import belt.pki.storage.DataKey;
-import java.util.function.Function;
-import java.util.List;
-import java.util.Optional;
+import belt.core.Bytes;
 import belt.core.RandomId;
+import belt.core.Secret;
+import belt.model.Cluster;
+import belt.model.Edit;
+import belt.model.Node;
 import belt.model.SecretReferences;
-import java.nio.charset.StandardCharsets;
 import belt.model.StoredResource;
 import belt.model.state.StoredSecret;
-import belt.store.TxResult;
-import belt.control.secret.ValueHistories;
-
-import belt.core.Secret;
-import belt.store.View;
-import belt.store.Store;
-import belt.core.Bytes;
+import belt.pki.storage.DataKey;
 import belt.store.Action;
-import belt.model.Cluster;
-import belt.model.Node;
-import belt.model.Edit;
+import belt.store.ChangeAuthor;
+import belt.store.Store;
+import belt.store.TxResult;
+import belt.store.View;
+import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
-import belt.control.secret.StoredSecrets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
 
 /// Sets and removes stored secrets; only on the leader.
 public final class StoredSecretOps {
@@ -67,16 +66,21 @@ public final class StoredSecretOps {
                 new StoredSecret(
                         project,
                         name,
-                        stored.map(StoredSecret.KIND::decode).map(StoredSecret::version).orElse(0L) + 1,
+                        stored.map(StoredSecret.KIND::decode).map(StoredSecret::version).orElse(0L)
+                                + 1,
                         ChangeAuthor.current().map(ChangeAuthor::name).orElse(""));
         String id = stored.map(StoredResource::secretId).orElseGet(RandomId::next);
         var actions = new ArrayList<Action>();
         if (keyless) {
-            actions.add(new Action.PutCluster(cluster.withDataKey(key.text()), cluster.meta().version()));
+            actions.add(
+                    new Action.PutCluster(
+                            cluster.withDataKey(key.text()), cluster.meta().version()));
         }
         actions.add(
                 new Action.PutResource(
-                        StoredSecret.KIND.encode(StoredSecret.resourceName(project, name), secret).withSecret(id, key.seal(content, id, random)),
+                        StoredSecret.KIND
+                                .encode(StoredSecret.resourceName(project, name), secret)
+                                .withSecret(id, key.seal(content, id, random)),
                         stored.map(each -> each.meta().version()).orElse(0L)));
         actions.addAll(new ValueHistories(view).noting(secret, value, key));
         return actions;
@@ -88,14 +92,20 @@ public final class StoredSecretOps {
             if (!manager.description().features().contains(SecretReferences.FEATURE)) {
                 throw new BeltException.InvalidInput(
                         ControlProblem.MANAGER_TOO_OLD,
-                        "manager " + manager.description().hostname() + " is too old for stored secrets: run belt upgrade first");
+                        "manager "
+                                + manager.description().hostname()
+                                + " is too old for stored secrets: run belt upgrade first");
             }
         }
-        long used = view.resources(StoredSecret.KIND).stream().mapToLong(each -> each.sealed().length()).sum();
+        long used =
+                view.resources(StoredSecret.KIND).stream()
+                        .mapToLong(each -> each.sealed().length())
+                        .sum();
         if (used + bytes > MAX_TOTAL_BYTES) {
             throw new BeltException.InvalidInput(
                     ControlProblem.FILES_TOO_LARGE,
-                    "%s does not fit: the stored secrets of all projects may have %s".formatted(name, new ByteSize(MAX_TOTAL_BYTES)));
+                    "%s does not fit: the stored secrets of all projects may have %s"
+                            .formatted(name, new ByteSize(MAX_TOTAL_BYTES)));
         }
     }
 
@@ -103,23 +113,33 @@ public final class StoredSecretOps {
     /// @throws BeltException.Conflict if a service uses it
     public boolean remove(String project, String name) {
         synchronized (references) {
-            return isCommitted(project, name, view -> removing(new StoredSecrets(view, project), name));
+            return isCommitted(
+                    project, name, view -> removing(new StoredSecrets(view, project), name));
         }
     }
 
     private static List<Action> removing(StoredSecrets secrets, String name) {
         StoredResource stored = secrets.require(name);
-        List<String> users = secrets.users(name).stream().map(service -> service.spec().name()).sorted().toList();
+        List<String> users =
+                secrets.users(name).stream()
+                        .map(service -> service.spec().name())
+                        .sorted()
+                        .toList();
         if (!users.isEmpty()) {
             throw new BeltException.Conflict(
-                    ControlProblem.FILE_IN_USE, "the stored secret " + name + " is used by " + String.join(", ", users));
+                    ControlProblem.FILE_IN_USE,
+                    "the stored secret " + name + " is used by " + String.join(", ", users));
         }
-        return List.of(new Action.RemoveResource(stored.kind(), stored.name(), stored.meta().version()));
+        return List.of(
+                new Action.RemoveResource(stored.kind(), stored.name(), stored.meta().version()));
     }
 
     private boolean isCommitted(String project, String name, Function<View, List<Action>> change) {
         var actions = new ArrayList<>(store.read(change));
-        Commit.historyEntry(new Edit.OfLarge(Edit.STORED_SECRET, StoredSecret.resourceName(project, name))).ifPresent(actions::add);
+        Commit.historyEntry(
+                        new Edit.OfLarge(
+                                Edit.STORED_SECRET, StoredSecret.resourceName(project, name)))
+                .ifPresent(actions::add);
         return commit.of(actions.toArray(Action[]::new)) instanceof TxResult.Committed;
     }
 }

@@ -94,7 +94,8 @@ final class PreviewRun {
         }
     }
 
-    private void apply(String stack, DeploymentStep step) { writes.apply(stack, step);
+    private void apply(String stack, DeploymentStep step) {
+        writes.apply(stack, step);
         step.deployed().ifPresent(this::noteAffected);
         if (step instanceof DeploymentStep.PlaceClaim(var volume)) {
             firstNodes.request(volume);

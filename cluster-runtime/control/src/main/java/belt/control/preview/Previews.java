@@ -57,7 +57,8 @@ public final class Previews {
     /// The risks that {@link #of} names, for a write that is about to be made.
     public List<Finding> risks(Proposal proposal) throws InterruptedException {
         return store.read(view ->
-                        new ServiceRisks(view, proposal, ServiceChanges.of(proposal, view.services()), true))
+                        new ServiceRisks(
+                                view, proposal, ServiceChanges.of(proposal, view.services()), true))
                 .find(survey);
     }
 

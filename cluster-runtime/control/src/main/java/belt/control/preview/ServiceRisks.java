@@ -1,7 +1,6 @@
 package belt.control.preview;
 
 import belt.control.secret.LostValues;
-import belt.model.preview.Proposal;
 import belt.control.update.WriterCheck.Survey;
 import belt.model.DataChange;
 import belt.model.Dialect;
@@ -13,6 +12,7 @@ import belt.model.ServiceSpec;
 import belt.model.preview.Exposures;
 import belt.model.preview.Finding;
 import belt.model.preview.Finding.Kind;
+import belt.model.preview.Proposal;
 import belt.model.preview.ServiceChanges;
 import belt.store.View;
 import java.util.ArrayList;
@@ -29,15 +29,19 @@ final class ServiceRisks {
 
     private final ServiceChanges changes;
     private final List<Network> networks;
-private final List<Finding> lostValues;
+    private final List<Finding> lostValues;
     private final List<Loss> losses = new ArrayList<>();
 
     /// The nodes of the affected volumes that held only the project's files at their last report.
     private final Map<String, NodeId> unwritten = new HashMap<>();
 
     /// @param trusted whether the client may learn if a value is one that a secret has had
-ServiceRisks(View view, Proposal proposal, ServiceChanges changes, boolean trusted) { this.changes = changes;
-lostValues = trusted && proposal.intent() != Proposal.Intent.PLACEMENT ? LostValues.of(view, proposal, changes) : List.of();
+    ServiceRisks(View view, Proposal proposal, ServiceChanges changes, boolean trusted) {
+        this.changes = changes;
+        lostValues =
+                trusted && proposal.intent() != Proposal.Intent.PLACEMENT
+                        ? LostValues.of(view, proposal, changes)
+                        : List.of();
         networks = List.copyOf(view.networks());
         for (ServiceSpec spec : changes.stored()) {
             ServiceSpec before =
@@ -99,7 +103,9 @@ lostValues = trusted && proposal.intent() != Proposal.Intent.PLACEMENT ? LostVal
                 findings.add(new Finding(kind, String.join("; ", texts), texts, "", ""));
             }
         }
-        findings.addAll(lostValues); return findings; }
+        findings.addAll(lostValues);
+        return findings;
+    }
 
     private boolean isUnwritten(String volume, Map<NodeId, NodeVolumes> answers) {
         NodeId node = unwritten.get(volume);

@@ -69,9 +69,12 @@ final class TrialWrites {
     }
 
     /// Waits, releases and orders to nodes have no effect here.
-void apply(String stack, DeploymentStep step) { switch (step) {
-case DeploymentStep.SetSecret(var name, var value) -> objects.setSecret(copy.log(), stack, name, value);
-case DeploymentStep.RemoveSecret(var name) -> objects.removeSecret(copy.log(), stack, name);
+    void apply(String stack, DeploymentStep step) {
+        switch (step) {
+            case DeploymentStep.SetSecret(var name, var value) ->
+                    objects.setSecret(copy.log(), stack, name, value);
+            case DeploymentStep.RemoveSecret(var name) ->
+                    objects.removeSecret(copy.log(), stack, name);
             case DeploymentStep.CreateService(var spec) ->
                     store(spec, () -> objects.create(copy.log(), spec));
             case DeploymentStep.UpdateService(var id, var spec) when view.service(id).isPresent() ->

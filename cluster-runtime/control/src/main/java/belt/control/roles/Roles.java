@@ -1,8 +1,5 @@
 package belt.control.roles;
 
-import belt.model.SecretReferences;
-import belt.model.state.StoredSecret;
-
 import belt.api.Message;
 import belt.api.RoleMessage;
 import belt.core.BeltException;
@@ -16,6 +13,8 @@ import belt.model.NodeDescription;
 import belt.model.NodeId;
 import belt.model.NodeState;
 import belt.model.Role;
+import belt.model.SecretReferences;
+import belt.model.state.StoredSecret;
 import belt.store.Action;
 import belt.store.Change;
 import belt.store.Proposer;
@@ -166,10 +165,13 @@ public final class Roles implements AutoCloseable {
         if (!view.networks().isEmpty() && !node.knowsNetworks()) {
             return Optional.of(refusal + "runs without the cluster's networks");
         }
-        if (!view.resources(StoredSecret.KIND).isEmpty() && !node.features().contains(SecretReferences.FEATURE)) {
-return Optional.of(refusal + "is too old for the stored secrets of this cluster");
-}
-return view.services().stream() .map(service -> ContainerFeatures.CURRENT.requiredBy(service.spec().container()))
+        if (!view.resources(StoredSecret.KIND).isEmpty()
+                && !node.features().contains(SecretReferences.FEATURE)) {
+            return Optional.of(refusal + "is too old for the stored secrets of this cluster");
+        }
+        return view.services().stream()
+                        .map(service ->
+                                ContainerFeatures.CURRENT.requiredBy(service.spec().container()))
                         .allMatch(node.features()::containsAll)
                 ? Optional.empty()
                 : Optional.of(refusal + "is too old for the container settings of this cluster");

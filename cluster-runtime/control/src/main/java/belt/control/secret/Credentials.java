@@ -1,19 +1,18 @@
 package belt.control.secret;
 
+import belt.core.Bytes;
 import belt.model.FileReference;
-import java.util.function.Function;
-import java.util.Map;
-import java.util.Optional;
-import java.util.regex.Pattern;
 import belt.model.SecretReferences;
 import belt.model.ServiceSpec;
-import java.util.Set;
 import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-
-import belt.core.Bytes;
+import java.util.function.Function;
 import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /// Finds the values of a service that are probably credentials. A false match can stop a pipeline, so unlike the rules that hide values, these
 /// leave out whatever looks like an ordinary setting.
@@ -30,13 +29,19 @@ final class Credentials {
                             + "|policy|length|ttl|timeout|expiry|lifetime|enabled|version|commit|sha|digest|revision|release|build|tag)$");
 
     /// Switches, small numbers and durations.
-    private static final Pattern PLAIN = Pattern.compile("(?i)true|false|yes|no|on|off|none|[0-9]{1,5}[a-z]{0,2}|/(run|etc)/.*");
+    private static final Pattern SWITCH =
+            Pattern.compile("(?i)true|false|yes|no|on|off|none|[0-9]{1,5}[a-z]{0,2}");
+
+    private static final Pattern PATH = Pattern.compile("/(run|etc)/.*");
 
     /// Generated keys mix both cases and digits. Commit hashes and version numbers do not.
-    private static final Pattern RANDOM = Pattern.compile("(?=.*[a-z])(?=.*[A-Z].*[A-Z])(?=.*[0-9])[\\w+/=-]*[A-Za-z0-9+/]{20}[\\w+/=-]*");
+    private static final Pattern RANDOM =
+            Pattern.compile(
+                    "(?=.*[a-z])(?=.*[A-Z].*[A-Z])(?=.*[0-9])[\\w+/=-]*[A-Za-z0-9+/]{20}[\\w+/=-]*");
 
     private static final int MAX_RANDOM = 512;
-    private static final Pattern URL_PASSWORD = Pattern.compile("://[^/\\s@:]*+:(?![0-9]+/)(\\S+)@");
+    private static final Pattern URL_PASSWORD =
+            Pattern.compile("://[^/\\s@:]*+:(?![0-9]+/)(\\S+)@");
     private static final Pattern OPTION = Pattern.compile("(?<!\\S)(--?[\\w-]++)[= ](?!-)(\\S+)");
 
     private Credentials() {}
@@ -56,9 +61,11 @@ final class Credentials {
                 && (URL_PASSWORD.matcher(value).find()
                         || !SecretReferences.in(value).isEmpty()
                         || (!SETTING.matcher(name).find()
-                                && !PLAIN.matcher(value).matches()
+                                && !SWITCH.matcher(value).matches()
+                                && !PATH.matcher(value).matches()
                                 && (NAME.matcher(name).find()
-                                        || (value.length() <= MAX_RANDOM && RANDOM.matcher(value).matches()))));
+                                        || (value.length() <= MAX_RANDOM
+                                                && RANDOM.matcher(value).matches()))));
     }
 
     /// The values of a service by what messages call them, such as `variable TOKEN`, `option --password` or `secret db`.
@@ -83,14 +90,21 @@ final class Credentials {
     static Values of(ServiceSpec spec, Function<String, Optional<Bytes>> contents) {
         var values = new Values(new TreeMap<>(), new TreeSet<>());
         variables(spec).forEach((name, value) -> values.add("variable", name, value));
-        String line = String.join(" ", spec.container().command()) + " " + String.join(" ", spec.container().args());
-        OPTION.matcher(line).results().forEach(option -> values.add("option", option.group(1), option.group(2)));
+        String line =
+                String.join(" ", spec.container().command())
+                        + " "
+                        + String.join(" ", spec.container().args());
+        OPTION.matcher(line)
+                .results()
+                .forEach(option -> values.add("option", option.group(1), option.group(2)));
         for (FileReference file : spec.container().secrets()) {
             contents.apply(file.name())
                     .ifPresent(content -> {
                         String text = new String(content.toArray(), StandardCharsets.ISO_8859_1);
                         values.all().put("secret " + file.target(), text.isBlank() ? "" : text);
-                        values.credentials().add("secret " + file.target());
+                        if (!text.isBlank() && !SWITCH.matcher(text).matches()) {
+                            values.credentials().add("secret " + file.target());
+                        }
                     });
         }
         return values;

@@ -1,20 +1,19 @@
 package belt.control.secret;
 
-import java.util.ArrayList;
 import belt.core.BeltException;
-import java.util.List;
-import belt.core.RandomId;
-import belt.core.codec.RecordCodec;
-import java.nio.charset.StandardCharsets;
-import belt.model.state.ValueHistory;
-
-import belt.core.Secret;
-import belt.store.View;
 import belt.core.Bytes;
+import belt.core.RandomId;
+import belt.core.Secret;
+import belt.core.codec.RecordCodec;
+import belt.model.state.ValueHistory;
+import belt.store.View;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.util.ArrayList;
+import java.util.List;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
-import java.security.GeneralSecurityException;
-import java.nio.ByteBuffer;
 
 /// The secret content of a {@link ValueHistory}: 32 bits of a keyed hash for each value. Without the cluster's data key, no guess can be tested
 /// against it.
@@ -31,7 +30,11 @@ record Fingerprints(Secret key, List<Entry> entries) {
 
     static Fingerprints read(View view, ValueHistory history) {
         return view.resource(ValueHistory.KIND, history.resourceName())
-                .map(stored -> CODEC.decode(StoredSecrets.key(view).open(stored.sealed(), stored.secretId()).toArray()))
+                .map(stored ->
+                        CODEC.decode(
+                                StoredSecrets.key(view)
+                                        .open(stored.sealed(), stored.secretId())
+                                        .toArray()))
                 .orElseGet(() -> new Fingerprints(Secret.of(RandomId.next()), List.of()));
     }
 
@@ -61,12 +64,12 @@ record Fingerprints(Secret key, List<Entry> entries) {
     }
 
     Fingerprints without(String subject, String value) {
-var all = new ArrayList<>(entries);
-all.remove(entry(subject, value));
-return new Fingerprints(key, all);
-}
+        var all = new ArrayList<>(entries);
+        all.remove(entry(subject, value));
+        return new Fingerprints(key, all);
+    }
 
-/// With this as the subject's latest value. An empty one replaces nothing.
+    /// With this as the subject's latest value. An empty one replaces nothing.
     Fingerprints with(String subject, String value) {
         List<Entry> own = of(subject);
         Entry latest = entry(subject, value);

@@ -1,30 +1,29 @@
 package belt.control.secret;
 
-import belt.model.preview.Background;
-import belt.model.setting.BackupSettings;
+import belt.core.Bytes;
+import belt.core.Secret;
 import belt.model.ContainerSpec;
-import belt.model.deploy.request.DeploymentStep;
 import belt.model.FileKind;
+import belt.model.Healthcheck;
+import belt.model.SecretReferences;
+import belt.model.Service;
+import belt.model.ServiceSpec;
+import belt.model.deploy.request.DeploymentStep;
+import belt.model.preview.Background;
+import belt.model.preview.Finding;
+import belt.model.preview.Proposal;
+import belt.model.preview.ServiceChanges;
+import belt.model.setting.BackupSettings;
+import belt.model.state.StackReleases;
+import belt.model.state.ValueHistory;
+import belt.store.View;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import belt.model.SecretReferences;
-import belt.model.preview.ServiceChanges;
-import belt.model.ServiceSpec;
 import java.util.Set;
-import belt.model.state.StackReleases;
-import belt.model.state.ValueHistory;
-
-import belt.core.Secret;
-import belt.store.View;
-import belt.core.Bytes;
-import belt.model.Service;
-import belt.model.preview.Finding;
-import belt.model.preview.Proposal;
 import java.util.stream.Stream;
-import belt.model.Healthcheck;
 
 /// Finds the values that a proposal would empty, or take back to one that was replaced. A stale `.env`, a pipeline that lacks a variable and a
 /// rollback all do that without anybody having asked for it. Used once.
@@ -34,7 +33,7 @@ public final class LostValues {
 
     private final View view;
     private final Background background;
-private final boolean reverts;
+    private final boolean reverts;
     private final ValueHistories histories;
 
     /// The contents of the secrets that the proposal creates, by name.
@@ -43,7 +42,10 @@ private final boolean reverts;
     private final Set<String> losses = new LinkedHashSet<>();
     private final Set<String> lockedBackups = new LinkedHashSet<>();
 
-    private LostValues(View view, ServiceChanges changes) { this.view = view; this.background = changes.background(); this.reverts = changes.reverts();
+    private LostValues(View view, ServiceChanges changes) {
+        this.view = view;
+        this.background = changes.background();
+        this.reverts = changes.reverts();
         this.histories = new ValueHistories(view);
     }
 
@@ -56,18 +58,25 @@ private final boolean reverts;
             }
         }
         changes.stored().forEach(found::add);
-        return Stream.concat(finding(Finding.Kind.LOST_VALUE, found.losses), finding(Finding.Kind.DATA_LOSS, found.lockedBackups)).toList();
+        return Stream.concat(
+                        finding(Finding.Kind.LOST_VALUE, found.losses),
+                        finding(Finding.Kind.DATA_LOSS, found.lockedBackups))
+                .toList();
     }
 
     private static Stream<Finding> finding(Finding.Kind kind, Set<String> subjects) {
         List<String> all = List.copyOf(subjects);
-        return all.isEmpty() ? Stream.empty() : Stream.of(new Finding(kind, Finding.named(all), all, "", ""));
+        return all.isEmpty()
+                ? Stream.empty()
+                : Stream.of(new Finding(kind, Finding.named(all), all, "", ""));
     }
 
     private void add(String project, DeploymentStep step) {
         switch (step) {
-            case DeploymentStep.CreateFile(var file) when file.kind() == FileKind.SECRET -> created.put(file.name(), file.content());
-            case DeploymentStep.SetSecret(var name, var value) -> add(new StoredSecrets(view, project), name, value);
+            case DeploymentStep.CreateFile(var file) when file.kind() == FileKind.SECRET ->
+                    created.put(file.name(), file.content());
+            case DeploymentStep.SetSecret(var name, var value) ->
+                    add(new StoredSecrets(view, project), name, value);
             default -> {}
         }
     }
@@ -77,7 +86,9 @@ private final boolean reverts;
         if (current.equals(Optional.of(value))) {
             return;
         }
-        if (Stream.concat(Stream.of(new ValueHistory(secrets.project(), name, false)), histories.ofServices(secrets.project()))
+        if (Stream.concat(
+                        Stream.of(new ValueHistory(secrets.project(), name, false)),
+                        histories.ofServices(secrets.project()))
                 .anyMatch(history -> isRetired(secrets, history, name, value))) {
             losses.add("the stored secret " + name + RETURNS);
         }
@@ -87,14 +98,19 @@ private final boolean reverts;
                 .forEach(job ->
                         lockedBackups.add(
                                 "the backups of volume %s open only with the current value of %s, which is not kept, unless you have added the new one with restic key add"
-                                        .formatted(job.settings().backupVolume().orElseThrow(), name)));
+                                        .formatted(
+                                                job.settings().backupVolume().orElseThrow(),
+                                                name)));
     }
 
     /// A value that a service only gave up for a reference may be stored again after its secret was removed.
-    private boolean isRetired(StoredSecrets secrets, ValueHistory history, String name, Secret value) {
+    private boolean isRetired(
+            StoredSecrets secrets, ValueHistory history, String name, Secret value) {
         String subject = Credentials.variable(name);
         Fingerprints known = Fingerprints.read(view, history);
-        return (history.ofService() && secrets.find(name).isEmpty() ? known.without(subject, SecretReferences.to(name)) : known)
+        return (history.ofService() && secrets.find(name).isEmpty()
+                        ? known.without(subject, SecretReferences.to(name))
+                        : known)
                 .isReplaced(subject, value.reveal());
     }
 
@@ -113,19 +129,30 @@ private final boolean reverts;
             return;
         }
         Credentials.Values values =
-                Credentials.of(after, name -> Optional.ofNullable(created.get(name)).or(() -> histories.findContent(name)));
-        Credentials.Values old = before == null ? new Credentials.Values(Map.of(), Set.of()) : Credentials.of(before, histories::findContent);
+                Credentials.of(
+                        after,
+                        name ->
+                                Optional.ofNullable(created.get(name))
+                                        .or(() -> histories.findContent(name)));
+        Credentials.Values old =
+                before == null
+                        ? new Credentials.Values(Map.of(), Set.of())
+                        : Credentials.of(before, histories::findContent);
         Fingerprints known = Fingerprints.read(view, history);
-        values.all().forEach((subject, value) -> {
-            if (value.equals(old.all().get(subject)) || !SecretReferences.in(value).isEmpty()) {
-                return;
-            }
-            if (value.isEmpty() && old.credentials().contains(subject)) {
-                losses.add(subject + " of " + after.name() + EMPTY);
-            } else if ((reverts && old.credentials().contains(subject)) || known.isReplaced(subject, value) || wasStored(after.project(), subject, value)) {
-                losses.add(subject + " of " + after.name() + RETURNS);
-            }
-        });
+        values.all()
+                .forEach((subject, value) -> {
+                    if (value.equals(old.all().get(subject))
+                            || !SecretReferences.in(value).isEmpty()) {
+                        return;
+                    }
+                    if (value.isEmpty() && old.credentials().contains(subject)) {
+                        losses.add(subject + " of " + after.name() + EMPTY);
+                    } else if ((reverts && old.credentials().contains(subject))
+                            || known.isReplaced(subject, value)
+                            || wasStored(after.project(), subject, value)) {
+                        losses.add(subject + " of " + after.name() + RETURNS);
+                    }
+                });
         if (before != null) {
             addBlanks(before, after);
         }
@@ -144,41 +171,51 @@ private final boolean reverts;
 
     private boolean wasStored(String project, String subject, String value) {
         String name = subject.substring(subject.indexOf(' ') + 1);
-        return Fingerprints.read(view, new ValueHistory(project, name, false)).isReplaced(subject, value);
+        return Fingerprints.read(view, new ValueHistory(project, name, false))
+                .isReplaced(subject, value);
     }
 
     /// What the files do not spell out needs consent even if it is no credential.
     private void addBlanks(ServiceSpec before, ServiceSpec after) {
         Map<String, String> variables = Credentials.variables(after);
-        Credentials.variables(before).forEach((name, old) -> {
-            String subject = Credentials.variable(name) + " of " + after.name();
-            String value = variables.get(name);
-            if (value == null) {
-                if (background.fromEnvFiles().contains(after.name()) && Credentials.isCredential(name, old)) {
-                    losses.add(subject + " would no longer be set");
-                }
-            } else if (!old.isEmpty() && after.env().contains(name)) {
-losses.add(subject + EMPTY);
-} else {
-addIfBlank(subject, name, List.of(old), List.of(value));
-}
-});
-ContainerSpec old = before.container();
-ContainerSpec next = after.container();
-addIfBlank("the command of " + after.name(), "command", old.args(), next.args());
-addIfBlank("the entrypoint of " + after.name(), "entrypoint", old.command(), next.command());
-addIfBlank("the health check of " + after.name(), "test", test(old), test(next));
-}
+        Credentials.variables(before)
+                .forEach((name, old) -> {
+                    String subject = Credentials.variable(name) + " of " + after.name();
+                    String value = variables.get(name);
+                    if (value == null) {
+                        if (background.fromEnvFiles().contains(after.name())
+                                && Credentials.isCredential(name, old)) {
+                            losses.add(subject + " would no longer be set");
+                        }
+                    } else if (!old.isEmpty() && after.env().contains(name)) {
+                        losses.add(subject + EMPTY);
+                    } else {
+                        addIfBlank(subject, name, List.of(old), List.of(value));
+                    }
+                });
+        ContainerSpec old = before.container();
+        ContainerSpec next = after.container();
+        addIfBlank("the command of " + after.name(), "command", old.args(), next.args());
+        addIfBlank(
+                "the entrypoint of " + after.name(), "entrypoint", old.command(), next.command());
+        addIfBlank("the health check of " + after.name(), "test", test(old), test(next));
+    }
 
-private static List<String> test(ContainerSpec spec) {
-Healthcheck check = spec.healthcheck();
-return check == null ? List.of() : check.test();
-}
+    private static List<String> test(ContainerSpec spec) {
+        Healthcheck check = spec.healthcheck();
+        return check == null ? List.of() : check.test();
+    }
 
-private void addIfBlank(String subject, String key, List<String> before, List<String> after) {
-String text = String.join(" ", after);
-if (background.blanks().stream().anyMatch(each -> each.key().equals(key) && each.explains(String.join(" ", before), text))) {
-losses.add(subject + (text.isEmpty() ? EMPTY : " would lose the value of a variable that is not set"));
-}
-}
+    private void addIfBlank(String subject, String key, List<String> before, List<String> after) {
+        String text = String.join(" ", after);
+        if (background.blanks().stream()
+                .anyMatch(each ->
+                        each.key().equals(key) && each.explains(String.join(" ", before), text))) {
+            losses.add(
+                    subject
+                            + (text.isEmpty()
+                                    ? EMPTY
+                                    : " would lose the value of a variable that is not set"));
+        }
+    }
 }

@@ -1,31 +1,30 @@
 package belt.control.secret;
 
-import belt.core.BeltException;
-import java.util.Collection;
 import belt.control.problem.ControlProblem;
+import belt.core.BeltException;
+import belt.core.Bytes;
+import belt.core.Secret;
+import belt.core.StackLabel;
+import belt.model.SecretReferences;
+import belt.model.SecretValues;
+import belt.model.Service;
+import belt.model.ServiceSpec;
+import belt.model.StoredFile;
+import belt.model.StoredResource;
+import belt.model.Task;
+import belt.model.TaskState;
+import belt.model.backup.RepositoryRequest;
+import belt.model.state.StoredSecret;
 import belt.pki.storage.DataKey;
+import belt.store.View;
+import java.nio.charset.StandardCharsets;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import belt.model.backup.RepositoryRequest;
-import belt.model.SecretReferences;
-import belt.model.SecretValues;
-import belt.model.ServiceSpec;
 import java.util.Set;
-import java.nio.charset.StandardCharsets;
-import belt.model.StoredFile;
-import belt.model.StoredResource;
-import belt.model.state.StoredSecret;
-import belt.model.TaskState;
-
-import belt.core.Secret;
-import belt.store.View;
-import belt.model.Task;
-import belt.model.Service;
-import belt.core.StackLabel;
-import belt.core.Bytes;
 
 /// The stored secrets of one project, and who uses them.
 public record StoredSecrets(View view, String project) {
@@ -40,12 +39,17 @@ public record StoredSecrets(View view, String project) {
                         new BeltException.InvalidInput(
                                 ControlProblem.FILE_MISSING,
                                 project.isEmpty()
-                                        ? "only the services of a project can use the stored secret " + name
-                                        : "project %s has no stored secret %s; set it with belt secret set -p %1$s %2$s".formatted(project, name)));
+                                        ? "only the services of a project can use the stored secret "
+                                                + name
+                                        : "project %s has no stored secret %s; set it with belt secret set -p %1$s %2$s"
+                                                .formatted(project, name)));
     }
 
     public Secret value(StoredResource stored) {
-        return Secret.of(new String(key(view).open(stored.sealed(), stored.secretId()).toArray(), StandardCharsets.UTF_8));
+        return Secret.of(
+                new String(
+                        key(view).open(stored.sealed(), stored.secretId()).toArray(),
+                        StandardCharsets.UTF_8));
     }
 
     static DataKey key(View view) {
@@ -75,7 +79,8 @@ public record StoredSecrets(View view, String project) {
             return content;
         }
         String owner = file.labels().getOrDefault(StackLabel.NAME, "");
-        if (!owner.equals(service.project()) && !(service.project().isEmpty() && RepositoryRequest.isJob(service))) {
+        if (!owner.equals(service.project())
+                && !(service.project().isEmpty() && RepositoryRequest.isJob(service))) {
             throw new BeltException.InvalidInput(
                     ControlProblem.INVALID_SPEC,
                     "service %s cannot mount %s %s, which has a stored secret of project %s"
@@ -85,13 +90,17 @@ public record StoredSecrets(View view, String project) {
         return Bytes.of(
                 SecretReferences.resolve(
                                 new String(content.toArray(), StandardCharsets.UTF_8),
-                                name -> values.getOrDefault(name, Secret.of(SecretReferences.to(name))).reveal())
+                                name ->
+                                        values.getOrDefault(
+                                                        name, Secret.of(SecretReferences.to(name)))
+                                                .reveal())
                         .getBytes(StandardCharsets.UTF_8));
     }
 
     /// @throws BeltException.InvalidInput if a task of the service could not get one of the values that it refers to
     public static void check(View view, ServiceSpec spec) {
-        SecretReferences.in(spec.container()).forEach(new StoredSecrets(view, spec.project())::require);
+        SecretReferences.in(spec.container())
+                .forEach(new StoredSecrets(view, spec.project())::require);
         spec.container()
                 .files()
                 .flatMap(file -> view.file(file.id()).stream())
@@ -100,7 +109,8 @@ public record StoredSecrets(View view, String project) {
     }
 
     public static Set<String> usedBy(View view, ServiceSpec spec) {
-        return SecretReferences.usedBy(spec, file -> view.file(file.id()).map(StoredFile::labels).orElse(Map.of()));
+        return SecretReferences.usedBy(
+                spec, file -> view.file(file.id()).map(StoredFile::labels).orElse(Map.of()));
     }
 
     /// The services that use a stored secret, or still run a task that does.
@@ -108,19 +118,24 @@ public record StoredSecrets(View view, String project) {
         return view.services().stream()
                 .filter(service -> service.spec().project().equals(project))
                 .filter(service ->
-                        usedBy(view, service.spec()).contains(name) || hasTask(service, name, Long.MAX_VALUE))
+                        usedBy(view, service.spec()).contains(name)
+                                || hasTask(service, name, Long.MAX_VALUE))
                 .toList();
     }
 
     /// Whether the service has a task that uses one of the stored secrets, and whose spec is older than its value.
     public boolean isBehind(Service service, List<String> names) {
         return names.stream()
-                .anyMatch(name -> find(name).filter(stored -> hasTask(service, name, stored.meta().version())).isPresent());
+                .anyMatch(name ->
+                        find(name)
+                                .filter(stored -> hasTask(service, name, stored.meta().version()))
+                                .isPresent());
     }
 
     private boolean hasTask(Service service, String name, long before) {
         return view.tasksOf(service.id()).stream()
-                .filter(task -> !task.state().terminal() && !task.desired().after(TaskState.RUNNING))
+                .filter(task ->
+                        !task.state().terminal() && !task.desired().after(TaskState.RUNNING))
                 .map(Task::specVersion)
                 .distinct()
                 .filter(version -> version < before)

@@ -1,28 +1,27 @@
 package belt.control.secret;
 
+import belt.core.Bytes;
+import belt.core.RandomId;
+import belt.core.Secret;
+import belt.core.StackLabel;
+import belt.model.Cluster;
+import belt.model.FileKind;
+import belt.model.Service;
+import belt.model.ServiceSpec;
+import belt.model.StoredResource;
+import belt.model.backup.RepositoryRequest;
+import belt.model.state.StoredSecret;
+import belt.model.state.ValueHistory;
+import belt.pki.storage.DataKey;
+import belt.store.Action;
+import belt.store.View;
+import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.Comparator;
-import belt.pki.storage.DataKey;
-import belt.model.FileKind;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import belt.core.RandomId;
-import belt.model.backup.RepositoryRequest;
-import belt.model.ServiceSpec;
-import belt.model.StoredResource;
-import belt.model.state.StoredSecret;
-import belt.model.state.ValueHistory;
-
-import belt.core.Secret;
-import belt.store.View;
-import belt.core.Bytes;
-import belt.store.Action;
-import belt.model.Service;
-import belt.model.Cluster;
-import belt.core.StackLabel;
 import java.util.stream.Stream;
-import java.security.SecureRandom;
 
 /// The actions that note a new value in its {@link ValueHistory}. They belong in the transaction that stores the value, whose expected version
 /// protects them too.
@@ -46,7 +45,8 @@ public record ValueHistories(View view) {
     }
 
     Optional<Bytes> findContent(String secret) {
-        return view.fileByName(FileKind.SECRET, secret).map(file -> StoredSecrets.key(view).open(file.sealed(), file.id()));
+        return view.fileByName(FileKind.SECRET, secret)
+                .map(file -> StoredSecrets.key(view).open(file.sealed(), file.id()));
     }
 
     /// A cluster gets its data key with its first secret or deployment, and notes nothing before.
@@ -65,7 +65,8 @@ public record ValueHistories(View view) {
                 Stream.concat(Stream.ofNullable(before), Stream.of(after))
                         .map(spec -> Credentials.of(spec, this::findContent))
                         .toList();
-        List<String> subjects = specs.stream().flatMap(each -> each.credentials().stream()).distinct().toList();
+        List<String> subjects =
+                specs.stream().flatMap(each -> each.credentials().stream()).distinct().toList();
         if (subjects.isEmpty()) {
             return List.of();
         }
@@ -82,7 +83,11 @@ public record ValueHistories(View view) {
     /// @param key the cluster's, which the same transaction may store
     public List<Action> noting(StoredSecret secret, Secret value, DataKey key) {
         var history = new ValueHistory(secret.project(), secret.name(), false);
-        return storing(history, Fingerprints.read(view, history).with(Credentials.variable(secret.name()), value.reveal()), key);
+        return storing(
+                history,
+                Fingerprints.read(view, history)
+                        .with(Credentials.variable(secret.name()), value.reveal()),
+                key);
     }
 
     private List<Action> storing(ValueHistory history, Fingerprints content, DataKey key) {
@@ -98,7 +103,9 @@ public record ValueHistories(View view) {
         }
         actions.add(
                 new Action.PutResource(
-                        ValueHistory.KIND.encode(history.resourceName(), history).withSecret(id, key.seal(content.encode(), id, RANDOM)),
+                        ValueHistory.KIND
+                                .encode(history.resourceName(), history)
+                                .withSecret(id, key.seal(content.encode(), id, RANDOM)),
                         Action.ANY_VERSION));
         return actions;
     }

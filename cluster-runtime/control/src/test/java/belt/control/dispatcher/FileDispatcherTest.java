@@ -1,22 +1,18 @@
 package belt.control.dispatcher;
 
-import java.time.InstantSource;
-import belt.control.allocator.PortAllocator;
-import belt.core.Secret;
-import belt.model.SecretReferences;
-import belt.model.SecretValues;
-import belt.control.ops.ServiceOps;
-import belt.core.StackLabel;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import belt.api.TaskMessage.FileReply;
 import belt.api.TaskMessage.FileRequest;
 import belt.control.Specs;
 import belt.control.SteppedCluster;
+import belt.control.allocator.PortAllocator;
 import belt.control.ops.FileOps;
 import belt.control.ops.ResourceOps;
+import belt.control.ops.ServiceOps;
 import belt.core.Bytes;
+import belt.core.Secret;
+import belt.core.StackLabel;
 import belt.core.codec.RecordCodec;
 import belt.model.Cluster;
 import belt.model.FileKind;
@@ -24,11 +20,14 @@ import belt.model.FileReference;
 import belt.model.FileSpec;
 import belt.model.Node;
 import belt.model.ResourceChange;
+import belt.model.SecretReferences;
+import belt.model.SecretValues;
 import belt.model.ServiceId;
 import belt.model.Task;
 import belt.model.TaskState;
 import belt.model.state.AutoscalerCredentials;
 import belt.store.Action;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
@@ -109,27 +108,43 @@ class FileDispatcherTest {
         assertThat(refused.error()).contains(name + " is reserved for belt");
     }
 
-@Test
-void storedSecretsGoOnlyToUpgradedNodesThatRunTheirTasks() {
-assertThat(new ServiceOps(cluster.store, cluster.log, PortAllocator::choose, InstantSource.system()).secrets().set("shop", "A", Secret.of("value"))).isTrue();
-ServiceId id = cluster.create(Specs.replicated("shop_web", 2).withLabel(StackLabel.NAME, "shop")
-.changeContainer(container -> container.env(List.of("A=" + SecretReferences.to("A")))));
-cluster.settle();
-assertThat(cluster.running(id)).isEmpty();
+    @Test
+    void storedSecretsGoOnlyToUpgradedNodesThatRunTheirTasks() {
+        assertThat(
+                        new ServiceOps(
+                                        cluster.store,
+                                        cluster.log,
+                                        PortAllocator::choose,
+                                        InstantSource.system())
+                                .secrets()
+                                .set("shop", "A", Secret.of("value")))
+                .isTrue();
+        ServiceId id =
+                cluster.create(
+                        Specs.replicated("shop_web", 2)
+                                .withLabel(StackLabel.NAME, "shop")
+                                .changeContainer(container ->
+                                        container.env(List.of("A=" + SecretReferences.to("A")))));
+        cluster.settle();
+        assertThat(cluster.running(id)).isEmpty();
 
-Node upgraded = cluster.join(Specs.upToDate(Specs.node("upgraded")));
-cluster.settle();
+        Node upgraded = cluster.join(Specs.upToDate(Specs.node("upgraded")));
+        cluster.settle();
 
-assertThat(cluster.running(id)).hasSize(2).allMatch(each -> upgraded.id().equals(each.nodeId()));
-var request = new FileRequest(cluster.running(id).getFirst().id(), SecretValues.FILE);
-assertThat(values(desk.answer(upgraded.id(), request))).isEqualTo(Map.of("A", Secret.of("value")));
-assertRefused(desk.answer(node.id(), request));
-assertThat(values(desk.answer(node.id(), new FileRequest(task.id(), SecretValues.FILE)))).isEmpty();
-}
+        assertThat(cluster.running(id))
+                .hasSize(2)
+                .allMatch(each -> upgraded.id().equals(each.nodeId()));
+        var request = new FileRequest(cluster.running(id).getFirst().id(), SecretValues.FILE);
+        assertThat(values(desk.answer(upgraded.id(), request)))
+                .isEqualTo(Map.of("A", Secret.of("value")));
+        assertRefused(desk.answer(node.id(), request));
+        assertThat(values(desk.answer(node.id(), new FileRequest(task.id(), SecretValues.FILE))))
+                .isEmpty();
+    }
 
-private static Map<String, Secret> values(FileReply reply) {
-return RecordCodec.of(SecretValues.class).decode(reply.content().toArray()).values();
-}
+    private static Map<String, Secret> values(FileReply reply) {
+        return RecordCodec.of(SecretValues.class).decode(reply.content().toArray()).values();
+    }
 
     private static void assertRefused(FileReply reply) {
         assertThat(reply.content()).isEqualTo(Bytes.empty());

@@ -1,17 +1,16 @@
 package belt.daemon.testkit;
 
-import belt.model.ContainerSpec;
-import belt.model.SecretValues;
-import belt.agent.task.TaskTemplate;
-
 import belt.agent.task.Controller;
 import belt.agent.task.Exit;
 import belt.agent.task.Observation;
+import belt.agent.task.TaskTemplate;
 import belt.agent.task.TaskWork;
 import belt.agent.usage.CgroupUsage;
 import belt.core.Sha256;
 import belt.engine.LogQuery;
+import belt.model.ContainerSpec;
 import belt.model.ContainerStatus;
+import belt.model.SecretValues;
 import belt.model.ServiceSpec;
 import belt.model.TaskId;
 import java.nio.charset.StandardCharsets;
@@ -43,7 +42,7 @@ public final class FakeTask {
     private final List<Line> output = new ArrayList<>();
     private volatile Consumer<String> onDelay = _ -> {};
     private volatile SecretValues stored = SecretValues.NONE;
-private boolean started;
+    private boolean started;
     private boolean ended;
     private int exitCode;
     private double cpus;
@@ -80,11 +79,11 @@ private boolean started;
     }
 
     /// As an engine would have got it, with the stored secrets of the time when it was prepared.
-public ContainerSpec container() {
-return new TaskTemplate(work).filledSpec(stored);
-}
+    public ContainerSpec container() {
+        return new TaskTemplate(work).filledSpec(stored);
+    }
 
-/// What its agent has received.
+    /// What its agent has received.
     public TaskWork work() {
         return work;
     }
@@ -197,7 +196,7 @@ return new TaskTemplate(work).filledSpec(stored);
         @Override
         public Observation prepare() throws InterruptedException {
             rules.apply(FakeTasks.Step.PREPARE, FakeTask.this);
-stored = work.storedSecrets();
+            stored = work.storedSecrets();
             return observe();
         }
 

@@ -82,7 +82,9 @@ public final class ClientRights {
     }
 
     /// False for a client that has no role.
-static boolean has(Exchange exchange, Permission needed) { try { return role(exchange).includes(needed);
+    static boolean has(Exchange exchange, Permission needed) {
+        try {
+            return role(exchange).includes(needed);
         } catch (ApiError _) {
             return false;
         }

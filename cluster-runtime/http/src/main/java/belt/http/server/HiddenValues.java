@@ -2,7 +2,6 @@ package belt.http.server;
 
 import belt.core.json.JsonObject;
 import belt.model.SecretReferences;
-
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Base64;
@@ -56,23 +55,23 @@ final class HiddenValues {
     }
 
     /// For the role `deploy`: the same for the containers that were created with stored secrets, and for their events.
-static @Nullable Object removeStored(@Nullable Object document) {
-return switch (document) {
-case Map<?, ?> members when hasStored(members) -> remove(document);
-case Map<?, ?> _ -> changeMembers(document, (_, each) -> removeStored(each));
-case List<?> elements -> elements.stream().map(HiddenValues::removeStored).toList();
-case null, default -> document;
-};
-}
+    static @Nullable Object removeStored(@Nullable Object document) {
+        return switch (document) {
+            case Map<?, ?> members when hasStored(members) -> remove(document);
+            case Map<?, ?> _ -> changeMembers(document, (_, each) -> removeStored(each));
+            case List<?> elements -> elements.stream().map(HiddenValues::removeStored).toList();
+            case null, default -> document;
+        };
+    }
 
-private static boolean hasStored(Map<?, ?> members) {
-JsonObject object = JsonObject.of(members);
-return object.has("Labels", SecretReferences.LABEL)
-|| object.has("Config", "Labels", SecretReferences.LABEL)
-|| object.has("Actor", "Attributes", SecretReferences.LABEL);
-}
+    private static boolean hasStored(Map<?, ?> members) {
+        JsonObject object = JsonObject.of(members);
+        return object.has("Labels", SecretReferences.LABEL)
+                || object.has("Config", "Labels", SecretReferences.LABEL)
+                || object.has("Actor", "Attributes", SecretReferences.LABEL);
+    }
 
-private void collect(String name, @Nullable Object value) {
+    private void collect(String name, @Nullable Object value) {
         switch (value) {
             case Map<?, ?> members ->
                     members.forEach((key, each) -> collect(String.valueOf(key), each));

@@ -76,12 +76,21 @@ final class JettyEntry extends Handler.Abstract {
         ApiVersion version = asked.orElse(ApiVersion.MAX);
         var exchange = new Exchange(share, request, response, callback, version, path, query);
         boolean deploys = ClientRights.has(exchange, Permission.DEPLOY);
-if (deploys && (ClientRights.has(exchange, Permission.ADMIN) || !exchange.method().equals("GET") || !ReaderResponse.describesContainers(path))) { return exchange; }
+        if (deploys
+                && (ClientRights.has(exchange, Permission.ADMIN)
+                        || !exchange.method().equals("GET")
+                        || !ReaderResponse.describesContainers(path))) {
+            return exchange;
+        }
         Request plain = ReaderResponse.uncompressed(request);
         return new Exchange(
                 share,
                 plain,
-                new ReaderResponse(plain, response, path, deploys ? HiddenValues::removeStored : HiddenValues::remove),
+                new ReaderResponse(
+                        plain,
+                        response,
+                        path,
+                        deploys ? HiddenValues::removeStored : HiddenValues::remove),
                 callback,
                 version,
                 path,

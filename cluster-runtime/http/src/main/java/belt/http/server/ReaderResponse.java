@@ -1,13 +1,12 @@
 package belt.http.server;
 
-import java.util.function.UnaryOperator;
-
 import belt.core.json.Json;
 import belt.core.json.JsonObject;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import org.eclipse.jetty.http.HttpFields;
 import org.eclipse.jetty.http.HttpHeader;
@@ -24,10 +23,11 @@ final class ReaderResponse extends Response.Wrapper {
     private static final Pattern PLAIN =
             Pattern.compile("/_ping|/metrics|/(containers|services|tasks)/.+/logs");
 
-    private static final Pattern CONTAINERS = Pattern.compile("/containers/(.+/)?json|/events|/system/df");
+    private static final Pattern CONTAINERS =
+            Pattern.compile("/containers/(.+/)?json|/events|/system/df");
 
-private final String path;
-private final UnaryOperator<@Nullable Object> hiding;
+    private final String path;
+    private final UnaryOperator<@Nullable Object> hiding;
 
     /// The object that has begun and not ended.
     private final ByteArrayOutputStream object = new ByteArrayOutputStream();
@@ -37,15 +37,21 @@ private final UnaryOperator<@Nullable Object> hiding;
     private boolean escaped;
 
     /// @param path without its version
-    ReaderResponse(Request request, Response wrapped, String path, UnaryOperator<@Nullable Object> hiding) { super(request, wrapped); this.hiding = hiding;
+    ReaderResponse(
+            Request request,
+            Response wrapped,
+            String path,
+            UnaryOperator<@Nullable Object> hiding) {
+        super(request, wrapped);
+        this.hiding = hiding;
         this.path = path;
     }
 
     static boolean describesContainers(String path) {
-return CONTAINERS.matcher(path).matches();
-}
+        return CONTAINERS.matcher(path).matches();
+    }
 
-/// The request without the offer of a compression, which would make the response unreadable here.
+    /// The request without the offer of a compression, which would make the response unreadable here.
     static Request uncompressed(Request request) {
         HttpFields headers =
                 HttpFields.build(request.getHeaders())

@@ -19,14 +19,18 @@ public record Background(
         List<ServiceSpec> unchanged,
         List<Route> expected,
         Map<String, ServiceSpec> predecessors,
-        List<String> stopped, List<Blank> blanks, List<String> fromEnvFiles) {
+        List<String> stopped,
+        List<Blank> blanks,
+        List<String> fromEnvFiles) {
     public static final Background NONE = expecting(List.of());
 
     public Background {
         unchanged = List.copyOf(unchanged);
         expected = List.copyOf(expected);
         predecessors = Map.copyOf(predecessors);
-        stopped = List.copyOf(stopped); blanks = List.copyOf(blanks); fromEnvFiles = List.copyOf(fromEnvFiles);
+        stopped = List.copyOf(stopped);
+        blanks = List.copyOf(blanks);
+        fromEnvFiles = List.copyOf(fromEnvFiles);
     }
 
     public static Background expecting(List<Route> routes) {

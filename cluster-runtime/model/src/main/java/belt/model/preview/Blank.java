@@ -14,7 +14,9 @@ public record Blank(String key, String text) {
     public boolean explains(String before, String after) {
         String old = essence(before);
         List<String> parts = List.of(essence(text).split(GAP, -1));
-        if (!String.join("", parts).equals(essence(after)) || old.equals(essence(after)) || !old.startsWith(parts.getFirst())) {
+        if (!String.join("", parts).equals(essence(after))
+                || old.equals(essence(after))
+                || !old.startsWith(parts.getFirst())) {
             return false;
         }
         int at = 0;

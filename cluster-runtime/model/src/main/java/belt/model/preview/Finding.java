@@ -38,8 +38,8 @@ public record Finding(Kind kind, String text, List<String> subjects, String deta
         /// The change cannot be judged, because it was planned from an earlier state.
         OUTDATED(""),
 
-/// A variable or secret becomes empty, or returns to a value that was replaced.
-LOST_VALUE("config-change");
+        /// A variable or secret becomes empty, or returns to a value that was replaced.
+        LOST_VALUE("config-change");
 
         private final String risk;
 

@@ -1,12 +1,11 @@
 package belt.model.state;
 
-import java.util.Optional;
+import belt.core.Secret;
 import belt.model.ResourceAccess;
 import belt.model.ResourceType;
-import java.nio.charset.StandardCharsets;
-
-import belt.core.Secret;
 import belt.model.SecretReferences;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
 
 /// A value that the services of one project use through {@link SecretReferences}. The value is the resource's secret content.
 ///

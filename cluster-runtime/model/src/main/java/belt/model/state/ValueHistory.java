@@ -3,8 +3,6 @@ package belt.model.state;
 import belt.model.ResourceAccess;
 import belt.model.ResourceType;
 
-import java.util.List;
-
 /// Marks the resource whose secret content recognizes the values that a service's credentials or a stored secret have had.
 ///
 /// @param project empty for a service of the cluster file

@@ -1,7 +1,5 @@
 package belt.operations.up;
 
-import belt.operations.applications.compose.Reading;
-
 import belt.client.ClusterClient;
 import belt.client.PublishedPort;
 import belt.core.BeltException;
@@ -13,6 +11,7 @@ import belt.operations.applications.compose.Compose;
 import belt.operations.applications.compose.ComposeFiles;
 import belt.operations.applications.compose.ComposeReader;
 import belt.operations.applications.compose.ProjectReader;
+import belt.operations.applications.compose.Reading;
 import belt.operations.applications.deploy.Application;
 import belt.operations.applications.image.ImageProblem;
 import belt.operations.applications.image.ServiceBuild;
@@ -50,18 +49,26 @@ import java.util.stream.Stream;
 /// Where the file names none any more, what `up` made for the former ones is removed.
 public final class ComposePart {
     private final ClusterFile file;
-    
-/// These two are provisional until {@link #settle} has learned the project's stored secrets.
-private Optional<StackSpec> spec;
 
-private Optional<Application> application;
-private final Optional<Reading<Application>> reading;
-private final Reporter out;
+    /// These two are provisional until {@link #settle} has learned the project's stored secrets.
+    private Optional<StackSpec> spec;
+
+    private Optional<Application> application;
+    private final Optional<Reading<Application>> reading;
+    private final Reporter out;
 
     /// Whether the stack is named after its directory, which can change unintentionally.
     private final boolean unnamed;
 
-    private ComposePart(ClusterFile file, Optional<Reading<Application>> reading, Reporter out, boolean unnamed) { this.file = file; this.reading = reading; this.out = out; this.application = reading.map(Reading::provisional);
+    private ComposePart(
+            ClusterFile file,
+            Optional<Reading<Application>> reading,
+            Reporter out,
+            boolean unnamed) {
+        this.file = file;
+        this.reading = reading;
+        this.out = out;
+        this.application = reading.map(Reading::provisional);
         this.spec = application.map(Application::spec);
         this.unnamed = unnamed;
     }
@@ -70,7 +77,9 @@ private final Reporter out;
     ///
     /// @param registryAuth whether nodes pull images with what `docker login` keeps here
     /// @throws BeltException.InvalidInput if one is wrong, or wants a port that the cluster's file gives to a service of its own
-    public static ComposePart of(Environment environment, Reporter out, ClusterFile file, boolean registryAuth) throws InterruptedException {
+    public static ComposePart of(
+            Environment environment, Reporter out, ClusterFile file, boolean registryAuth)
+            throws InterruptedException {
         ComposePart part = of(environment, out, file, registryAuth, _ -> Set.of());
         part.settle(Set::of);
         return part;
@@ -81,23 +90,48 @@ private final Reporter out;
     }
 
     /// The same for an existing cluster. Valid files need no manager, so that `belt up` can still repair the machines.
-    public static ComposePart of(Environment environment, Reporter out, ClusterFile file, boolean registryAuth, StoredSecrets stored) throws InterruptedException {
+    public static ComposePart of(
+            Environment environment,
+            Reporter out,
+            ClusterFile file,
+            boolean registryAuth,
+            StoredSecrets stored)
+            throws InterruptedException {
         Optional<ProjectReader> project =
                 findProject(environment, file).map(found -> new ProjectReader(found, environment));
         if (project.isEmpty() && file.compose().isEmpty()) {
             return new ComposePart(file, Optional.empty(), out, false);
         }
-        var stack = new ComposeReader(file.compose(), List.of(), environment.directory(), environment);
-        Reading<Application> reading = Reading.begin(names -> {
-        Compose compose = project.map(reader -> reader.readStrictly(List.of(), names)).orElseGet(() -> stack.readStack(names));
-        Application application =
-                Application.read(environment, out, compose.name().isEmpty() ? file.name() : compose.name(), compose, registryAuth)
-                        .withRestarts(Application.Restarts.WITH_CHANGES);
-        refuseSharedPorts(file, application.spec());
-        application.spec().requireWildcardZones(() -> file.dns().map(DnsEntry::settings));
-        return application;
-        }, () -> stored.names(project.map(ProjectReader::name).orElse(file.name())));
-        return new ComposePart(file, Optional.of(reading), out, project.filter(reader -> reader.findExplicitName().isEmpty()).isPresent());
+        var stack =
+                new ComposeReader(file.compose(), List.of(), environment.directory(), environment);
+        Reading<Application> reading =
+                Reading.begin(
+                        names -> {
+                            Compose compose =
+                                    project.map(reader -> reader.readStrictly(List.of(), names))
+                                            .orElseGet(() -> stack.readStack(names));
+                            Application application =
+                                    Application.read(
+                                                    environment,
+                                                    out,
+                                                    compose.name().isEmpty()
+                                                            ? file.name()
+                                                            : compose.name(),
+                                                    compose,
+                                                    registryAuth)
+                                            .withRestarts(Application.Restarts.WITH_CHANGES);
+                            refuseSharedPorts(file, application.spec());
+                            application
+                                    .spec()
+                                    .requireWildcardZones(() -> file.dns().map(DnsEntry::settings));
+                            return application;
+                        },
+                        () -> stored.names(project.map(ProjectReader::name).orElse(file.name())));
+        return new ComposePart(
+                file,
+                Optional.of(reading),
+                out,
+                project.filter(reader -> reader.findExplicitName().isEmpty()).isPresent());
     }
 
     private void settle(Reading.Cluster cluster) throws InterruptedException {
@@ -279,7 +313,7 @@ private final Reporter out;
     /// @param currentState with the stack
     public List<StackPlan> plan(Apis apis, CurrentState currentState) throws InterruptedException {
         if (currentState.nodes().isEmpty()) {
-settle(Set::of);
+            settle(Set::of);
             spec.ifPresent(stack -> StackChecks.checkContainers(stack, LiveStack.NOTHING));
             return planNew();
         }
@@ -293,7 +327,7 @@ settle(Set::of);
         ClusterClient manager = apis.manager().client();
         LiveStack live = LiveStack.of(manager);
         String name = spec.map(StackSpec::name).orElse("");
-settle(() -> Reading.storedNames(manager, name));
+        settle(() -> Reading.storedNames(manager, name));
         var plans = new ArrayList<>(StackPlan.abandoned(live, name));
         if (spec.isPresent()) {
             if (unnamed) {

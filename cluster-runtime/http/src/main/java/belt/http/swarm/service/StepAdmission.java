@@ -1,10 +1,5 @@
 package belt.http.swarm.service;
 
-import java.util.Map;
-import belt.model.SecretReferences;
-import belt.model.state.StoredSecret;
-
-import belt.model.Service;
 import belt.http.server.Exchange;
 import belt.http.swarm.cluster.ReleaseCheck;
 import belt.http.swarm.node.ClientRole;
@@ -12,6 +7,8 @@ import belt.http.swarm.node.Lookup;
 import belt.model.FileSpec;
 import belt.model.NetworkSpec;
 import belt.model.ResourceAccess.Level;
+import belt.model.SecretReferences;
+import belt.model.Service;
 import belt.model.ServiceSpec;
 import belt.model.StoredFile;
 import belt.model.deploy.request.DeploymentStep;
@@ -43,11 +40,13 @@ import belt.model.deploy.request.DeploymentStep.StoreTags;
 import belt.model.deploy.request.DeploymentStep.UndoAdoption;
 import belt.model.deploy.request.DeploymentStep.UpdateService;
 import belt.model.image.ClusterImage;
+import belt.model.state.StoredSecret;
 import belt.spec.ApiError;
 import belt.spec.check.FileCheck;
 import belt.spec.check.NetworkCheck;
 import belt.spec.json.SpecCodec;
 import belt.store.Store;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /// Gives each step of a deployment the checks that a request of its own would get. Specs pass through their JSON form, which validates and
@@ -93,14 +92,15 @@ record StepAdmission(Exchange exchange, Store store, String stack) {
                             .ifPresent(service ->
                                     ReservedObjects.checkService(exchange, store, service.spec()));
             case DeploymentStep.SetSecret(var name, var value) -> {
-requireStorable(name);
-StoredSecret.findFault(value).ifPresent(fault -> {
-throw ApiError.badRequest("the value of " + name + " " + fault);
-});
-}
-case DeploymentStep.RemoveSecret(var name) -> requireStorable(name);
-case DeploymentStep.RenewSecrets(var id, _) -> changeable(id.value());
-case ReleasePorts(var id, _) -> changeable(id.value());
+                requireStorable(name);
+                StoredSecret.findFault(value)
+                        .ifPresent(fault -> {
+                            throw ApiError.badRequest("the value of " + name + " " + fault);
+                        });
+            }
+            case DeploymentStep.RemoveSecret(var name) -> requireStorable(name);
+            case DeploymentStep.RenewSecrets(var id, _) -> changeable(id.value());
+            case ReleasePorts(var id, _) -> changeable(id.value());
             case RestartService(var id) -> changeable(id.value());
             case RerunJob(var id) -> {
                 ServiceSpec job = changeable(id.value());
@@ -148,18 +148,28 @@ case ReleasePorts(var id, _) -> changeable(id.value());
     }
 
     /// A value is part of the command or the environment of its services, so it needs the role that changing them does.
-private void requireStorable(String name) {
-if (!stack.matches("[\\w.-]+") || !SecretReferences.isStorable(name)) {
-throw ApiError.badRequest("a stored secret needs a project, and the name of a variable");
-}
-store.read(view -> view.services().stream().map(Service::spec)
-.filter(spec -> spec.project().equals(stack))
-.filter(spec -> SecretReferences.usedBy(spec, file -> view.file(file.id()).map(StoredFile::labels).orElse(Map.of())).contains(name))
-.toList())
-.forEach(services()::checkRole);
-}
+    private void requireStorable(String name) {
+        if (!stack.matches("[\\w.-]+") || !SecretReferences.isStorable(name)) {
+            throw ApiError.badRequest(
+                    "a stored secret needs a project, and the name of a variable");
+        }
+        store.read(view ->
+                        view.services().stream()
+                                .map(Service::spec)
+                                .filter(spec -> spec.project().equals(stack))
+                                .filter(spec ->
+                                        SecretReferences.usedBy(
+                                                        spec,
+                                                        file ->
+                                                                view.file(file.id())
+                                                                        .map(StoredFile::labels)
+                                                                        .orElse(Map.of()))
+                                                .contains(name))
+                                .toList())
+                .forEach(services()::checkRole);
+    }
 
-private ClientRole role() {
+    private ClientRole role() {
         return ClientRole.of(exchange, store);
     }
 

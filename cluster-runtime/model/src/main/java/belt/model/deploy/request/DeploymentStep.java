@@ -138,12 +138,12 @@ public sealed interface DeploymentStep {
     /// @param reference the name, pinned
     record NameImage(String reference) implements DeploymentStep {}
 
-/// Gives a stored secret of the deployment's stack a value. Has no effect if it has that value.
-record SetSecret(String name, Secret value) implements DeploymentStep {}
+    /// Gives a stored secret of the deployment's stack a value. Has no effect if it has that value.
+    record SetSecret(String name, Secret value) implements DeploymentStep {}
 
-/// Refused while a service uses the stored secret.
-record RemoveSecret(String name) implements DeploymentStep {}
+    /// Refused while a service uses the stored secret.
+    record RemoveSecret(String name) implements DeploymentStep {}
 
-/// Replaces the tasks of a service if one of them may have an earlier value of these stored secrets.
-record RenewSecrets(ServiceId id, List<String> names) implements DeploymentStep {}
+    /// Replaces the tasks of a service if one of them may have an earlier value of these stored secrets.
+    record RenewSecrets(ServiceId id, List<String> names) implements DeploymentStep {}
 }

@@ -1,7 +1,6 @@
 package belt.operations.access.api;
 
 import belt.model.SecretReferences;
-
 import belt.operations.workspace.state.SecretWords;
 import belt.spec.SpecChanges;
 import java.util.ArrayList;
@@ -49,7 +48,8 @@ public final class ServiceValues {
     /// `NAME=VALUE` as a plan shows it.
     public static String assignment(String text) {
         String value = text.substring(text.indexOf('=') + 1);
-return !SecretReferences.isOne(value) && (CREDENTIAL.matcher(text).find() || !isOrdinary(value))
+        return !SecretReferences.isOne(value)
+                        && (CREDENTIAL.matcher(text).find() || !isOrdinary(value))
                 ? hideAfter("=", text)
                 : text;
     }
@@ -62,7 +62,10 @@ return !SecretReferences.isOne(value) && (CREDENTIAL.matcher(text).find() || !is
             boolean suspect = CREDENTIAL.matcher(word).find();
             boolean program = shown.isEmpty() && word.matches("[\\w./][\\w./-]*");
             boolean harmless = !followsOption && !suspect && isOrdinary(word);
-            shown.add(program || harmless || SecretReferences.isOne(word) ? word : SecretWords.HIDDEN);
+            shown.add(
+                    program || harmless || SecretReferences.isOne(word)
+                            ? word
+                            : SecretWords.HIDDEN);
             followsOption = suspect && !word.contains("=");
         }
         return shown;

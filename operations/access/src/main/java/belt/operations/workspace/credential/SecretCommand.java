@@ -1,7 +1,7 @@
 package belt.operations.workspace.credential;
 
-import belt.core.Bytes;
 import belt.core.BeltException;
+import belt.core.Bytes;
 import belt.core.Durations;
 import belt.core.Secret;
 import belt.operations.workspace.invocation.Environment;
@@ -23,9 +23,9 @@ public record SecretCommand(Environment environment, Duration timeout) {
 
     /// What it printed and how it ended.
     record Answer(int exit, Bytes output) {
-String text() {
-return new String(output.toArray(), StandardCharsets.UTF_8);
-}
+        String text() {
+            return new String(output.toArray(), StandardCharsets.UTF_8);
+        }
 
         /// Its first line; empty if it said nothing.
         String line() {
@@ -48,17 +48,20 @@ return new String(output.toArray(), StandardCharsets.UTF_8);
     }
 
     /// All that a shell command prints.
-///
-/// @throws BeltException.MissingCredentials if it fails
-public static byte[] output(Environment environment, String command) throws InterruptedException {
-Answer answer = new SecretCommand(environment, DEFAULT_TIMEOUT).ask(List.of("sh", "-c", command), "the command");
-if (answer.exit() != 0) {
-throw none("the command exited with code " + answer.exit());
-}
-return answer.output().toArray();
-}
+    ///
+    /// @throws BeltException.MissingCredentials if it fails
+    public static byte[] output(Environment environment, String command)
+            throws InterruptedException {
+        Answer answer =
+                new SecretCommand(environment, DEFAULT_TIMEOUT)
+                        .ask(List.of("sh", "-c", command), "the command");
+        if (answer.exit() != 0) {
+            throw none("the command exited with code " + answer.exit());
+        }
+        return answer.output().toArray();
+    }
 
-Answer ask(List<String> words, String what) throws InterruptedException {
+    Answer ask(List<String> words, String what) throws InterruptedException {
         var builder =
                 new ProcessBuilder(new ArrayList<>(words))
                         .directory(environment.directory().toFile())

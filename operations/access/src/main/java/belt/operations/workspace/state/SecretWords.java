@@ -1,7 +1,6 @@
 package belt.operations.workspace.state;
 
 import belt.model.SecretReferences;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -83,7 +82,8 @@ public final class SecretWords {
         boolean secret =
                 equals > 0
                         && isSecret(word.substring(0, equals))
-                        && !SecretReferences.isOne(value) && PLACES.stream().noneMatch(value::startsWith);
+                        && !SecretReferences.isOne(value)
+                        && PLACES.stream().noneMatch(value::startsWith);
         return secret
                 ? word.substring(0, equals + 1) + HIDDEN
                 : withoutUrlPassword(withoutDriverSecrets(word));

@@ -1,13 +1,12 @@
 package belt.operations.applications.adoption;
 
-import belt.model.SecretReferences;
-
 import belt.core.Sha256;
 import belt.model.ComposeContainer;
 import belt.model.ContainerSettings;
 import belt.model.FileKind;
 import belt.model.FileReference;
 import belt.model.Mount;
+import belt.model.SecretReferences;
 import belt.model.ServiceSpec;
 import belt.model.route.Route;
 import belt.operations.applications.stack.StackSpec;
@@ -97,12 +96,24 @@ final class Differences {
     /// @param replaced selects the read-only mounts whose source on the server is no longer used
     void compare(
             ComposeContainer old, ServiceSpec service, Predicate<ComposeContainer.Data> replaced) {
-        List<String> stored = service.env().stream().filter(entry -> !SecretReferences.in(entry).isEmpty()).map(entry -> entry.split("=", 2)[0]).toList();
-if (!stored.isEmpty()) {
-lines.add(Phrase.of("adopt.stored", "{0}: the variables {1} use stored secrets, which cannot be compared with the server's values", old.service(), String.join(", ", stored)));
-stored.forEach(name -> add("variable " + name, old.service()));
-}
-List<String> variables = old.changedVariables(service.container().env()).stream().filter(name -> !stored.contains(name)).toList();
+        List<String> stored =
+                service.env().stream()
+                        .filter(entry -> !SecretReferences.in(entry).isEmpty())
+                        .map(entry -> entry.split("=", 2)[0])
+                        .toList();
+        if (!stored.isEmpty()) {
+            lines.add(
+                    Phrase.of(
+                            "adopt.stored",
+                            "{0}: the variables {1} use stored secrets, which cannot be compared with the server's values",
+                            old.service(),
+                            String.join(", ", stored)));
+            stored.forEach(name -> add("variable " + name, old.service()));
+        }
+        List<String> variables =
+                old.changedVariables(service.container().env()).stream()
+                        .filter(name -> !stored.contains(name))
+                        .toList();
         if (!variables.isEmpty()) {
             lines.add(
                     Phrase.of(
@@ -205,7 +216,8 @@ List<String> variables = old.changedVariables(service.container().env()).stream(
                 compareFile(
                         old,
                         target,
-                        stack.findFile(kind, file.name()).filter(spec -> !spec.labels().containsKey(SecretReferences.LABEL))
+                        stack.findFile(kind, file.name())
+                                .filter(spec -> !spec.labels().containsKey(SecretReferences.LABEL))
                                 .map(spec -> spec.content().toArray())
                                 // An empty file is stored as a newline.
                                 .map(content ->

@@ -81,8 +81,11 @@ final class BuildReader {
         build.objects("secrets")
                 .forEach(each ->
                         secrets.put(each.text("target"), secret(place, each.text("source"))));
-        build.textMap("args").values().forEach(value -> project.variables().stored().refuseIn(value, place, "a build argument"));
-return new BuildDefinition(
+        build.textMap("args")
+                .values()
+                .forEach(value ->
+                        project.variables().stored().refuseIn(value, place, "a build argument"));
+        return new BuildDefinition(
                 place,
                 directory,
                 BuildKeys.dockerfile(directory, build),
@@ -133,7 +136,7 @@ return new BuildDefinition(
         }
         Optional<String> value = project.variables().find(secret.text("environment"));
         project.variables().stored().refuseIn(value.orElse(""), place, "the build secret " + name);
-if (value.isEmpty()) {
+        if (value.isEmpty()) {
             project.findings().unset().add(secret.text("environment"));
         }
         return new SecretSource.Value(name, Secret.of(value.orElse("")));

@@ -1,17 +1,16 @@
 package belt.operations.applications.compose;
 
-import belt.model.preview.Blank;
-import java.util.Comparator;
-
 import belt.core.BeltException;
 import belt.core.json.JsonObject;
 import belt.model.Dialect;
 import belt.model.ServiceName;
+import belt.model.preview.Blank;
 import belt.operations.applications.image.BuildDefinition;
 import belt.operations.workspace.invocation.RequestProblem;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -153,16 +152,18 @@ public record Compose(
     }
 
     /// Sorted, so that the same files give the same request.
-public List<Blank> blanks() {
-return variableUse.blanks().stream().sorted(Comparator.comparing(Blank::key).thenComparing(Blank::text)).toList();
-}
+    public List<Blank> blanks() {
+        return variableUse.blanks().stream()
+                .sorted(Comparator.comparing(Blank::key).thenComparing(Blank::text))
+                .toList();
+    }
 
-/// The active services that have an `env_file`.
-public List<String> servicesWithEnvFile() {
-return services().stream().filter(key -> places.containsKey(key + "/env_file")).toList();
-}
+    /// The active services that have an `env_file`.
+    public List<String> servicesWithEnvFile() {
+        return services().stream().filter(key -> places.containsKey(key + "/env_file")).toList();
+    }
 
-/// The names of the active services in the files.
+    /// The names of the active services in the files.
     public Set<String> services() {
         return keys("services");
     }

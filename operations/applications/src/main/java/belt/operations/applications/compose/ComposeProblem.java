@@ -6,8 +6,9 @@ import belt.core.ProblemCode;
 public enum ComposeProblem implements ProblemCode {
     UNSUPPORTED("compose.unsupported-key", "Change the key as the message describes"),
     VARIABLE("compose.variable", "Set the variable in your environment or in the file .env"),
-    STORED_SECRET("compose.stored-secret", "Use another variable there, or remove the stored secret"),
-OTHER_NAME("compose.other-name", "Set name: in the Compose file to the intended stack"),
+    STORED_SECRET(
+            "compose.stored-secret", "Use another variable there, or remove the stored secret"),
+    OTHER_NAME("compose.other-name", "Set name: in the Compose file to the intended stack"),
     UNDEFINED("compose.undefined-name", "Define the name in the section shown in the message");
 
     private final String id;

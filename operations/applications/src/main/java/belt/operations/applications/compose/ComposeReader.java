@@ -40,8 +40,8 @@ public final class ComposeReader {
 
     private final Map<String, List<YamlNode>> parsed = new LinkedHashMap<>();
 
-        public ComposeReader(
-List<String> files, List<Path> variableFiles, Path base, Environment environment) {
+    public ComposeReader(
+            List<String> files, List<Path> variableFiles, Path base, Environment environment) {
         this.files = files;
         this.variableFiles = variableFiles;
         this.base = base;
@@ -63,11 +63,15 @@ List<String> files, List<Path> variableFiles, Path base, Environment environment
     public static Compose read(
             List<String> files, List<Path> variables, Path base, Environment environment) {
         return new ComposeReader(files, variables, base, environment).readStack(StoredNames.none());
-}
+    }
 
-/// As above, for a stack with stored secrets. Can be repeated.
-public Compose readStack(StoredNames stored) {
-Compose stack; try { stack = as(Dialect.STACK, stored); } catch (BeltException.InvalidInput e) { return findAsCompose(stored).orElseThrow(() -> e);
+    /// As above, for a stack with stored secrets. Can be repeated.
+    public Compose readStack(StoredNames stored) {
+        Compose stack;
+        try {
+            stack = as(Dialect.STACK, stored);
+        } catch (BeltException.InvalidInput e) {
+            return findAsCompose(stored).orElseThrow(() -> e);
         }
         List<String> differing =
                 findAsCompose(stored)
@@ -82,15 +86,19 @@ Compose stack; try { stack = as(Dialect.STACK, stored); } catch (BeltException.I
                 Stream.concat(stack.notices().stream(), Stream.of(notice)).toList());
     }
 
-    private Optional<Compose> findAsCompose(StoredNames stored) { try { return Optional.of(as(Dialect.COMPOSE, stored));
+    private Optional<Compose> findAsCompose(StoredNames stored) {
+        try {
+            return Optional.of(as(Dialect.COMPOSE, stored));
         } catch (BeltException.InvalidInput _) {
             return Optional.empty();
         }
     }
 
-    Compose as(Dialect dialect) { return as(dialect, StoredNames.none()); }
+    Compose as(Dialect dialect) {
+        return as(dialect, StoredNames.none());
+    }
 
-private Compose as(Dialect dialect, StoredNames stored) {
+    private Compose as(Dialect dialect, StoredNames stored) {
         Path first = base.resolve(files.getFirst()).toAbsolutePath().normalize();
         Path folder = files.getFirst().equals("-") ? base : first.resolveSibling("");
         var findings = Findings.of(stored);
@@ -197,13 +205,17 @@ private Compose as(Dialect dialect, StoredNames stored) {
             kept.put(name, service.remove("profiles").members());
         });
         content.put(kept, "services");
-        // Their values are read when the project is converted, but the reading has to know which names matter.
-Stream.of("secrets", "configs")
-.flatMap(section -> compose.section(section).values().stream())
-.filter(file -> file.has("environment"))
-.forEach(file -> project.variables().findRequired(file.text("environment")));
-var notices = new ArrayList<>(unsupported);
-say(notices, "the local values of these variables are ignored, because they are stored secrets: ", project.variables().stored().overridden());
+        // Their values are read when the project is converted, but the reading has to know which
+        // names matter.
+        Stream.of("secrets", "configs")
+                .flatMap(section -> compose.section(section).values().stream())
+                .filter(file -> file.has("environment"))
+                .forEach(file -> project.variables().findRequired(file.text("environment")));
+        var notices = new ArrayList<>(unsupported);
+        say(
+                notices,
+                "the local values of these variables are ignored, because they are stored secrets: ",
+                project.variables().stored().overridden());
         say(
                 notices,
                 stack ? "these keys are ignored in a stack: " : "these keys are ignored: ",

@@ -28,7 +28,13 @@ final class DotEnv {
     private final Variables variables;
     private int at;
 
-    private DotEnv(String file, String text, Variables known, Map<String, ? extends @Nullable Object> earlier) { this.file = file; this.text = text;
+    private DotEnv(
+            String file,
+            String text,
+            Variables known,
+            Map<String, ? extends @Nullable Object> earlier) {
+        this.file = file;
+        this.text = text;
         this.variables =
                 known.orElse(name ->
                                 Optional.ofNullable(read.get(name))
@@ -42,11 +48,15 @@ final class DotEnv {
     static Map<String, String> read(
             Path file, Variables known, Map<String, ? extends @Nullable Object> earlier) {
         return read(file.toString(), OperatorFile.text(file), known, earlier);
-}
+    }
 
-/// @param file its name in messages
-static Map<String, String> read(String file, String text, Variables known, Map<String, ? extends @Nullable Object> earlier) {
-var reader = new DotEnv(file, text, known, earlier);
+    /// @param file its name in messages
+    static Map<String, String> read(
+            String file,
+            String text,
+            Variables known,
+            Map<String, ? extends @Nullable Object> earlier) {
+        var reader = new DotEnv(file, text, known, earlier);
         while (reader.next(NOTHING).isPresent() && reader.at < reader.text.length()) {
             MatchResult name =
                     reader.next(NAME).orElseThrow(() -> reader.wrong("expected NAME=value"));

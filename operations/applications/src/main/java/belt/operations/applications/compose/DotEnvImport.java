@@ -1,19 +1,18 @@
 package belt.operations.applications.compose;
 
-import java.util.function.BiConsumer;
+import belt.core.BeltException;
+import belt.core.Secret;
+import belt.model.Dialect;
+import belt.model.SecretReferences;
+import belt.model.state.StoredSecret;
 import belt.operations.workspace.invocation.Environment;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import belt.model.SecretReferences;
 import java.util.Set;
-import belt.model.state.StoredSecret;
 import java.util.TreeMap;
-
-import belt.core.Secret;
-import belt.core.BeltException;
-import belt.model.Dialect;
+import java.util.function.BiConsumer;
 
 /// The variables of a file such as `.env` that can become stored secrets.
 ///
@@ -25,19 +24,37 @@ public record DotEnvImport(Map<String, Secret> values, Map<String, String> skipp
     /// @param project reads and converts the Compose files with these names, and with the file's other variables
     /// @param stored the names that the project has already
     /// @throws BeltException.InvalidInput if the file is malformed, or uses a variable that is not set
-    public static DotEnvImport of(String file, String text, Environment environment, BiConsumer<StoredNames, Map<String, String>> project, Set<String> stored) {
+    public static DotEnvImport of(
+            String file,
+            String text,
+            Environment environment,
+            BiConsumer<StoredNames, Map<String, String>> project,
+            Set<String> stored) {
         var findings = Findings.none();
-        Map<String, String> read = DotEnv.read(file, text, new Variables(Dialect.COMPOSE, findings, environment::deploymentVariable), Map.of());
+        Map<String, String> read =
+                DotEnv.read(
+                        file,
+                        text,
+                        new Variables(Dialect.COMPOSE, findings, environment::deploymentVariable),
+                        Map.of());
         if (!findings.unset().isEmpty()) {
             // The name may be the rest of a password.
-            throw new BeltException.InvalidInput(ComposeProblem.VARIABLE, "a value in " + file + " has a $ before a variable that is not set")
-                    .withDetail("nothing was stored; put the value in single quotes, or set the variable");
+            throw new BeltException.InvalidInput(
+                            ComposeProblem.VARIABLE,
+                            "a value in " + file + " has a $ before a variable that is not set")
+                    .withDetail(
+                            "nothing was stored; put the value in single quotes, or set the variable");
         }
         var values = new TreeMap<String, Secret>();
         var skipped = new TreeMap<String, String>();
         read.forEach((name, value) ->
-                (SecretReferences.isStorable(name) ? StoredSecret.findFault(Secret.of(value)).map(fault -> "its value " + fault) : Optional.of("a stored secret cannot have this name"))
-                        .ifPresentOrElse(why -> skipped.put(name, why), () -> values.put(name, Secret.of(value))));
+                (SecretReferences.isStorable(name)
+                                ? StoredSecret.findFault(Secret.of(value))
+                                        .map(fault -> "its value " + fault)
+                                : Optional.of("a stored secret cannot have this name"))
+                        .ifPresentOrElse(
+                                why -> skipped.put(name, why),
+                                () -> values.put(name, Secret.of(value))));
         while (true) {
             var all = new HashSet<>(stored);
             all.addAll(values.keySet());
@@ -46,7 +63,8 @@ public record DotEnvImport(Map<String, Secret> values, Map<String, String> skipp
                 project.accept(names, read);
                 return new DotEnvImport(values, skipped);
             } catch (BeltException.InvalidInput e) {
-                List<String> misplaced = names.misplaced().stream().filter(values::containsKey).toList();
+                List<String> misplaced =
+                        names.misplaced().stream().filter(values::containsKey).toList();
                 if (misplaced.isEmpty()) {
                     throw e;
                 }

@@ -1,9 +1,5 @@
 package belt.operations.applications.compose;
 
-import java.util.Optional;
-import belt.model.SecretReferences;
-import java.util.TreeSet;
-
 import belt.client.SharedFile;
 import belt.core.BeltException;
 import belt.core.Bytes;
@@ -13,6 +9,7 @@ import belt.core.yaml.YamlProblem;
 import belt.model.Dialect.Rule;
 import belt.model.FileKind;
 import belt.model.FileSpec;
+import belt.model.SecretReferences;
 import belt.operations.workspace.file.FileProblem;
 import belt.operations.workspace.invocation.Environment;
 import java.io.IOException;
@@ -23,6 +20,8 @@ import java.nio.file.Path;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -62,13 +61,15 @@ record FileConverter(Namespace names, FileKind kind, Environment environment) {
             labels.put(FileSpec.EMPTY, "true");
         }
         String text = file.has("file") ? "" : new String(content, StandardCharsets.UTF_8);
-if (!SecretReferences.in(text).isEmpty()) {
-if (file.has("template_driver")) {
-names.compose().variableUse().stored().refuseIn(text, place, "a template");
-}
-labels.put(SecretReferences.LABEL, String.join(",", new TreeSet<>(SecretReferences.in(text))));
-}
-return new FileSpec(
+        if (!SecretReferences.in(text).isEmpty()) {
+            if (file.has("template_driver")) {
+                names.compose().variableUse().stored().refuseIn(text, place, "a template");
+            }
+            labels.put(
+                    SecretReferences.LABEL,
+                    String.join(",", new TreeSet<>(SecretReferences.in(text))));
+        }
+        return new FileSpec(
                 kind,
                 names.name(section(), key),
                 labels,
@@ -83,9 +84,13 @@ return new FileSpec(
         if (file.has("environment")) {
             String variable = file.text("environment");
             String value =
-                    names.compose().variables().apply(variable).filter(SecretReferences::isOne)
-.or(() -> Optional.ofNullable(environment.env().get(variable)))
-.or(() -> names.compose().variables().apply(variable)).orElse(null);
+                    names.compose()
+                            .variables()
+                            .apply(variable)
+                            .filter(SecretReferences::isOne)
+                            .or(() -> Optional.ofNullable(environment.env().get(variable)))
+                            .or(() -> names.compose().variables().apply(variable))
+                            .orElse(null);
             if (value == null) {
                 throw new BeltException.InvalidInput(
                         YamlProblem.BAD_VALUE,

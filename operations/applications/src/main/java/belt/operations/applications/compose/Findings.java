@@ -17,9 +17,11 @@ record Findings(
         Set<String> unset,
         Set<String> unlikeStack,
         VariableUse variableUse) {
-    static Findings none() { return of(StoredNames.none()); }
+    static Findings none() {
+        return of(StoredNames.none());
+    }
 
-static Findings of(StoredNames stored) {
+    static Findings of(StoredNames stored) {
         return new Findings(
                 new LinkedHashMap<>(),
                 new TreeSet<>(),

@@ -104,7 +104,7 @@ final class LayerReader {
             }
             YamlNode root = Preparation.withoutReset(prepared);
             refuseOldest(root);
-project.variables().stored().check(root);
+            project.variables().stored().check(root);
             if (written instanceof YamlNode.Mapping keys && keys.get(ExtensionKeys.KEY) != null) {
                 project.findings()
                         .ignored()

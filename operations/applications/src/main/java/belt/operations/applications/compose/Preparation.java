@@ -1,7 +1,5 @@
 package belt.operations.applications.compose;
 
-import belt.model.preview.Blank;
-
 import belt.core.BeltException;
 import belt.core.yaml.YamlNode;
 import belt.core.yaml.YamlNode.Mapping;
@@ -10,6 +8,7 @@ import belt.core.yaml.YamlNode.Scalar;
 import belt.core.yaml.YamlNode.Sequence;
 import belt.core.yaml.YamlProblem;
 import belt.model.Dialect.Rule;
+import belt.model.preview.Blank;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
@@ -38,9 +37,9 @@ final class Preparation {
     private final IdentityHashMap<YamlNode, YamlNode> done = new IdentityHashMap<>();
 
     /// The prepared scalars into which a variable without a value was filled, with their {@link Blank#text}.
-private final IdentityHashMap<YamlNode, String> gapped = new IdentityHashMap<>();
+    private final IdentityHashMap<YamlNode, String> gapped = new IdentityHashMap<>();
 
-Preparation(Project project) {
+    Preparation(Project project) {
         this.project = project;
     }
 
@@ -115,25 +114,32 @@ Preparation(Project project) {
 
     private Pair pair(Pair pair) {
         YamlNode value = of(pair.value());
-if (!gapped.isEmpty()) {
-noteBlanks(pair.name(), value instanceof Sequence list ? list.items() : List.of(value));
-}
-return new Pair(pair.key(), value, pair.tag()); }
+        if (!gapped.isEmpty()) {
+            noteBlanks(pair.name(), value instanceof Sequence list ? list.items() : List.of(value));
+        }
+        return new Pair(pair.key(), value, pair.tag());
+    }
 
-private void noteBlanks(String key, List<YamlNode> items) {
-if (items.stream().noneMatch(gapped::containsKey)) {
-return;
-}
-List<String> texts = items.stream().map(item -> gapped.getOrDefault(item, item instanceof Scalar scalar ? scalar.text() : "")).toList();
-Set<Blank> blanks = project.findings().variableUse().blanks();
-if (key.equals("environment")) {
-texts.stream().map(text -> text.split("=", 2))
-.filter(entry -> entry.length == 2 && entry[1].contains(Blank.GAP))
-.forEach(entry -> blanks.add(new Blank(entry[0], entry[1])));
-} else {
-blanks.add(new Blank(key, String.join(" ", texts)));
-}
-}
+    private void noteBlanks(String key, List<YamlNode> items) {
+        if (items.stream().noneMatch(gapped::containsKey)) {
+            return;
+        }
+        List<String> texts =
+                items.stream()
+                        .map(item ->
+                                gapped.getOrDefault(
+                                        item, item instanceof Scalar scalar ? scalar.text() : ""))
+                        .toList();
+        Set<Blank> blanks = project.findings().variableUse().blanks();
+        if (key.equals("environment")) {
+            texts.stream()
+                    .map(text -> text.split("=", 2))
+                    .filter(entry -> entry.length == 2 && entry[1].contains(Blank.GAP))
+                    .forEach(entry -> blanks.add(new Blank(entry[0], entry[1])));
+        } else {
+            blanks.add(new Blank(key, String.join(" ", texts)));
+        }
+    }
 
     /// The mapping's own keys, then those that it merges; of two the first.
     private List<Pair> merged(Mapping mapping) {
@@ -195,11 +201,11 @@ blanks.add(new Blank(key, String.join(" ", texts)));
                         .put(BindConverter.pwdKey(filled.split(":", 2)[0]), scalar.where());
             }
             Scalar made = scalar.quoted(filled);
-String withGaps = project.variables().fill(scalar.text(), Blank.GAP);
-if (!withGaps.equals(filled)) {
-gapped.put(made, withGaps);
-}
-return made;
+            String withGaps = project.variables().fill(scalar.text(), Blank.GAP);
+            if (!withGaps.equals(filled)) {
+                gapped.put(made, withGaps);
+            }
+            return made;
         } catch (BeltException.InvalidInput e) {
             throw scalar.bad(e.code(), String.valueOf(e.getMessage()));
         } catch (IllegalArgumentException e) {

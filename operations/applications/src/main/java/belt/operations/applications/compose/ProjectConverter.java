@@ -1,14 +1,12 @@
 package belt.operations.applications.compose;
 
-import belt.model.SecretReferences;
-import java.nio.charset.StandardCharsets;
-
 import belt.core.BeltException;
 import belt.core.json.JsonObject;
 import belt.model.Dialect.Rule;
 import belt.model.FileKind;
 import belt.model.FileSpec;
 import belt.model.NetworkSpec;
+import belt.model.SecretReferences;
 import belt.model.ServiceSpec;
 import belt.model.route.Route;
 import belt.operations.applications.bind.Bind;
@@ -29,6 +27,7 @@ import belt.operations.applications.stack.StackSpec;
 import belt.operations.applications.stack.merge.Ownership;
 import belt.operations.workspace.file.FileProblem;
 import belt.operations.workspace.invocation.Environment;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -146,8 +145,8 @@ public final class ProjectConverter {
                             ObjectName.service(job.name()),
                             compose.place("volumes", volume) + ": backup job " + job.name());
                 });
-        
-notices.addAll(backups.notices());
+
+        notices.addAll(backups.notices());
         if (compose.dialect().has(Rule.BRIDGE_BY_DEFAULT)) {
             notices.addAll(DockerRanges.notices(services.values(), networks.values()));
         }
@@ -175,25 +174,30 @@ notices.addAll(backups.notices());
     }
 
     /// Marks a service whose files have references. The proxy, which reads the files of routes, does not resolve them.
-private ServiceSpec withStoredSecrets(ServiceSpec spec) {
-ServiceSpec marked = spec;
-for (FileSpec file : files.values()) {
-if (!file.labels().containsKey(SecretReferences.LABEL)) {
-continue;
-}
-if (spec.settings().routeFiles(file.kind()).anyMatch(file.name()::equals)) {
-compose.variableUse().stored().refuseIn(new String(file.content().toArray(), StandardCharsets.UTF_8), places.getOrDefault(ObjectName.service(spec.name()), spec.name()), "a route");
-}
-if (spec.container().files().anyMatch(each -> each.name().equals(file.name()))) {
-var labels = new HashMap<>(spec.container().labels());
-labels.put(SecretReferences.LABEL, "files");
-marked = spec.changeContainer(container -> container.labels(labels));
-}
-}
-return marked;
-}
+    private ServiceSpec withStoredSecrets(ServiceSpec spec) {
+        ServiceSpec marked = spec;
+        for (FileSpec file : files.values()) {
+            if (!file.labels().containsKey(SecretReferences.LABEL)) {
+                continue;
+            }
+            if (spec.settings().routeFiles(file.kind()).anyMatch(file.name()::equals)) {
+                compose.variableUse()
+                        .stored()
+                        .refuseIn(
+                                new String(file.content().toArray(), StandardCharsets.UTF_8),
+                                places.getOrDefault(ObjectName.service(spec.name()), spec.name()),
+                                "a route");
+            }
+            if (spec.container().files().anyMatch(each -> each.name().equals(file.name()))) {
+                var labels = new HashMap<>(spec.container().labels());
+                labels.put(SecretReferences.LABEL, "files");
+                marked = spec.changeContainer(container -> container.labels(labels));
+            }
+        }
+        return marked;
+    }
 
-/// A mistake in a service that is not deployed must not stop the others, so such a service has no routes.
+    /// A mistake in a service that is not deployed must not stop the others, so such a service has no routes.
     private Stream<Route> inactiveRoutes(String key, JsonObject service) {
         try {
             var labels = new HashMap<>(service.object("deploy").textMap("labels"));
@@ -270,7 +274,10 @@ return marked;
         BuildKeys.findPolicy(service).ifPresent(policy -> pulls.put(name, policy));
 
         converter.networkKeys().forEach(this::addNetwork);
-        services.put(name, ProjectPorts.closeIfInternal(withStoredSecrets(spec), this::isInternal, notices::add));
+        services.put(
+                name,
+                ProjectPorts.closeIfInternal(
+                        withStoredSecrets(spec), this::isInternal, notices::add));
     }
 
     private boolean isInternal(String network) {

@@ -73,18 +73,26 @@ public final class ProjectReader {
     /// @param targets services that the operator has named; their profiles are enabled
     /// @throws BeltException.NotFound if one of them is not defined
     public Compose read(List<String> targets) {
-        return read(targets, StoredNames.none()); }
+        return read(targets, StoredNames.none());
+    }
 
-public Compose read(List<String> targets, StoredNames stored) { return read(targets, /* strict= */ false, stored); }
+    public Compose read(List<String> targets, StoredNames stored) {
+        return read(targets, /* strict= */ false, stored);
+    }
 
     /// Also rejects a required dependency on an undefined service. Such projects may be running, so the commands that manage existing
     /// services must not use this method.
     public Compose readStrictly(List<String> targets) {
-        return readStrictly(targets, StoredNames.none()); }
+        return readStrictly(targets, StoredNames.none());
+    }
 
-public Compose readStrictly(List<String> targets, StoredNames stored) { return read(targets, /* strict= */ true, stored); }
+    public Compose readStrictly(List<String> targets, StoredNames stored) {
+        return read(targets, /* strict= */ true, stored);
+    }
 
-    private Compose read(List<String> targets, boolean strict, StoredNames stored) { String name = name(); var findings = Findings.of(stored);
+    private Compose read(List<String> targets, boolean strict, StoredNames stored) {
+        String name = name();
+        var findings = Findings.of(stored);
         Variables variables =
                 ComposeFiles.variables(
                         environment.with(NAME_VARIABLE, name), findings, files.envFiles());

@@ -1,11 +1,10 @@
 package belt.operations.applications.compose;
 
 import belt.client.ClusterClient;
-import java.util.stream.Collectors;
-import java.util.Set;
-import belt.model.state.StoredSecret;
-
 import belt.core.BeltException;
+import belt.model.state.StoredSecret;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /// Reads a project before the cluster has said which secrets it stores, and again if that matters. Projects without stored secrets are read once,
 /// while the command connects.
@@ -28,12 +27,13 @@ public final class Reading<T> {
         this.result = reader.read(names);
     }
 
-public static <T> T of(Reader<T> reader, Cluster cluster) throws InterruptedException {
-return begin(reader, cluster).settle(cluster);
-}
+    public static <T> T of(Reader<T> reader, Cluster cluster) throws InterruptedException {
+        return begin(reader, cluster).settle(cluster);
+    }
 
     /// @param cluster is asked only if the files have an error
-    public static <T> Reading<T> begin(Reader<T> reader, Cluster cluster) throws InterruptedException {
+    public static <T> Reading<T> begin(Reader<T> reader, Cluster cluster)
+            throws InterruptedException {
         StoredNames names = StoredNames.atLeast(Set.of());
         try {
             return new Reading<>(reader, names);
@@ -52,29 +52,29 @@ return begin(reader, cluster).settle(cluster);
     }
 
     /// If not, the stored secrets do not matter.
-public boolean usesVariables() {
-return names.matter();
-}
+    public boolean usesVariables() {
+        return names.matter();
+    }
 
-/// It may have references to secrets that the cluster lacks, or the operator's values for some that it has.
+    /// It may have references to secrets that the cluster lacks, or the operator's values for some that it has.
     public T provisional() {
         return result;
     }
 
-/// Asks the cluster only if the files use variables.
-public T settle(Cluster cluster) throws InterruptedException {
-if (!usesVariables()) {
-return result;
-}
-Set<String> stored;
-try {
-stored = cluster.storedNames();
-} catch (BeltException.InvalidInput | BeltException.NotFound e) {
-settle(Set::of); // There is no cluster that could have a missing variable.
-throw e;
-}
-return names.differFrom(stored) ? reader.read(StoredNames.of(stored)) : result;
-}
+    /// Asks the cluster only if the files use variables.
+    public T settle(Cluster cluster) throws InterruptedException {
+        if (!usesVariables()) {
+            return result;
+        }
+        Set<String> stored;
+        try {
+            stored = cluster.storedNames();
+        } catch (BeltException.InvalidInput | BeltException.NotFound e) {
+            settle(Set::of); // There is no cluster that could have a missing variable.
+            throw e;
+        }
+        return names.differFrom(stored) ? reader.read(StoredNames.of(stored)) : result;
+    }
 
     public static Set<String> storedNames(ClusterClient manager, String project) {
         return manager.resources().list(StoredSecret.KIND, StoredSecret.prefix(project)).stream()

@@ -66,7 +66,8 @@ record ServiceMeaning(Project project) {
                     project.variables()
                             .orElse(name -> Optional.ofNullable((String) given.get(name)));
             files.forEach(file -> all.putAll(read(Layer.copy(file), known, all)));
-all.replaceAll((name, value) -> known.stored().find(name, Optional.ofNullable((String) value)).orElse(null));
+            all.replaceAll((name, value) ->
+                    known.stored().find(name, Optional.ofNullable((String) value)).orElse(null));
         }
         all.putAll(given);
         if (!all.isEmpty()) {

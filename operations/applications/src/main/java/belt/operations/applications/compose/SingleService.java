@@ -1,7 +1,6 @@
 package belt.operations.applications.compose;
 
 import belt.core.BeltException;
-
 import belt.core.json.JsonObject;
 import belt.core.yaml.YamlNode;
 import belt.model.Dialect;

@@ -1,16 +1,15 @@
 package belt.operations.applications.compose;
 
+import belt.core.BeltException;
+import belt.core.yaml.YamlNode;
+import belt.model.SecretReferences;
 import java.util.Collections;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
-import belt.core.yaml.YamlNode;
-
-import belt.model.SecretReferences;
-import belt.core.BeltException;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.stream.Stream;
 
 /// The names of a project's stored secrets during one reading of its files, and what that reading has done with them. A stored secret wins over
 /// the operator's environment and files, and is filled in as a reference.
@@ -36,7 +35,8 @@ public final class StoredNames {
     }
 
     /// For a cluster that may have more. Variables that are required and have no value count as stored too.
-public static StoredNames atLeast(Set<String> names) { return new StoredNames(names, false);
+    public static StoredNames atLeast(Set<String> names) {
+        return new StoredNames(names, false);
     }
 
     /// @param local the value that the operator has
@@ -93,8 +93,10 @@ public static StoredNames atLeast(Set<String> names) { return new StoredNames(na
             misplaced.addAll(names);
             throw new BeltException.InvalidInput(
                             ComposeProblem.STORED_SECRET,
-                            "%s: %s cannot use %s, which is a stored secret".formatted(place, use, names.getFirst()))
-                    .withDetail("stored secrets work in environment, command, entrypoint and healthcheck.test, and in secrets and configs")
+                            "%s: %s cannot use %s, which is a stored secret"
+                                    .formatted(place, use, names.getFirst()))
+                    .withDetail(
+                            "stored secrets work in environment, command, entrypoint and healthcheck.test, and in secrets and configs")
                     .withRemedy("belt secret rm --stored " + names.getFirst());
         }
     }
@@ -109,15 +111,28 @@ public static StoredNames atLeast(Set<String> names) { return new StoredNames(na
         switch (node) {
             case YamlNode.Mapping mapping ->
                     mapping.pairs().stream()
-                            .filter(pair -> path.size() != 2 || !pair.name().startsWith("x-") || pair.name().equals(ExtensionKeys.KEY))
-                            .forEach(pair -> check(pair.value(), Stream.concat(path.stream(), Stream.of(pair.name())).toList()));
+                            .filter(pair ->
+                                    path.size() != 2
+                                            || !pair.name().startsWith("x-")
+                                            || pair.name().equals(ExtensionKeys.KEY))
+                            .forEach(pair ->
+                                    check(
+                                            pair.value(),
+                                            Stream.concat(path.stream(), Stream.of(pair.name()))
+                                                    .toList()));
             case YamlNode.Sequence list -> list.items().forEach(item -> check(item, path));
             case YamlNode.Scalar scalar when !SecretReferences.in(scalar.text()).isEmpty() -> {
-                String key = String.join(".", path.size() > 2 ? path.subList(2, path.size()) : path);
+                String key =
+                        String.join(".", path.size() > 2 ? path.subList(2, path.size()) : path);
                 boolean service = path.getFirst().equals("services");
                 if (service && key.equals("environment")) {
-                    refuseIn(scalar.text().split("=", 2)[0], scalar.where(), "the name of a variable");
-                } else if (!(service ? key.matches("(?s)environment\\..*|command|entrypoint|healthcheck\\.test") : key.equals("content"))) {
+                    refuseIn(
+                            scalar.text().split("=", 2)[0],
+                            scalar.where(),
+                            "the name of a variable");
+                } else if (!(service
+                        ? key.matches("(?s)environment\\..*|command|entrypoint|healthcheck\\.test")
+                        : key.equals("content"))) {
                     refuseIn(scalar.text(), scalar.where(), key);
                 }
             }

@@ -1,7 +1,6 @@
 package belt.operations.applications.compose;
 
 import belt.model.preview.Blank;
-
 import java.nio.file.Path;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -11,6 +10,12 @@ import java.util.concurrent.ConcurrentSkipListSet;
 ///
 /// @param files `.env`, those that replace it, and every `env_file`, also of inactive services
 /// @param names the variables that were looked up
-record VariableUse(Set<Path> files, Set<String> names, Set<Blank> blanks, StoredNames stored) { static VariableUse of(StoredNames stored) { return new VariableUse(new ConcurrentSkipListSet<>(), ConcurrentHashMap.newKeySet(), ConcurrentHashMap.newKeySet(), stored);
+record VariableUse(Set<Path> files, Set<String> names, Set<Blank> blanks, StoredNames stored) {
+    static VariableUse of(StoredNames stored) {
+        return new VariableUse(
+                new ConcurrentSkipListSet<>(),
+                ConcurrentHashMap.newKeySet(),
+                ConcurrentHashMap.newKeySet(),
+                stored);
     }
 }

@@ -37,21 +37,25 @@ final class Variables {
 
     Optional<String> find(String name) {
         findings.variableUse().names().add(name);
-        return stored().find(name, values.apply(name)); }
+        return stored().find(name, values.apply(name));
+    }
 
-/// For a variable without which the files cannot be deployed.
-Optional<String> findRequired(String name) {
-Optional<String> value = find(name);
-return value.filter(text -> !text.isEmpty()).isEmpty() && stored().assume(name) ? find(name) : value;
-}
+    /// For a variable without which the files cannot be deployed.
+    Optional<String> findRequired(String name) {
+        Optional<String> value = find(name);
+        return value.filter(text -> !text.isEmpty()).isEmpty() && stored().assume(name)
+                ? find(name)
+                : value;
+    }
 
-StoredNames stored() {
-return findings.variableUse().stored();
-}
+    StoredNames stored() {
+        return findings.variableUse().stored();
+    }
 
     /// These, and behind them others, which may change.
     Variables orElse(Function<String, Optional<String>> others) {
-        return new Variables(dialect, findings, name -> values.apply(name).or(() -> others.apply(name)));
+        return new Variables(
+                dialect, findings, name -> values.apply(name).or(() -> others.apply(name)));
     }
 
     /// These, and behind them those of files such as `.env`, the last of which wins.
@@ -85,11 +89,11 @@ return findings.variableUse().stored();
     /// @throws BeltException.InvalidInput if a variable is missing that must be there
     /// @throws IllegalArgumentException with what is wrong with the text
     String fill(String text) {
-return fill(text, "");
-}
+        return fill(text, "");
+    }
 
-/// @param gap stands for each variable that comes to nothing, unless an empty default says that it is optional
-String fill(String text, String gap) {
+    /// @param gap stands for each variable that comes to nothing, unless an empty default says that it is optional
+    String fill(String text, String gap) {
         int dollar = text.indexOf('$');
         if (dollar < 0) {
             return text;
@@ -105,13 +109,13 @@ String fill(String text, String gap) {
             } else if (next == '{') {
                 int end = closing(text, dollar + 2);
                 String inside = text.substring(dollar + 2, end);
-String value = braced(inside);
-filled.append(value.isEmpty() && !inside.matches("\\w+:?-") ? gap : value);
+                String value = braced(inside);
+                filled.append(value.isEmpty() && !inside.matches("\\w+:?-") ? gap : value);
                 at = end + 1;
             } else {
                 int end = nameEnd(text, dollar + 1);
                 String value = end == dollar + 1 ? "$" : plain(text.substring(dollar + 1, end));
-filled.append(value.isEmpty() ? gap : value);
+                filled.append(value.isEmpty() ? gap : value);
                 at = end;
             }
             dollar = text.indexOf('$', at);
@@ -140,7 +144,10 @@ filled.append(value.isEmpty() ? gap : value);
         boolean colon = inside.charAt(end) == ':';
         int sign = colon ? end + 1 : end;
         String word = sign < inside.length() ? inside.substring(sign + 1) : "";
-        String value = (inside.startsWith("?", sign) ? findRequired(name) : find(name)).orElse(null); if (value == null && name.equals("COMPOSE_PROJECT_NAME")) { // which docker compose would set itself
+        String value =
+                (inside.startsWith("?", sign) ? findRequired(name) : find(name)).orElse(null);
+        if (value == null
+                && name.equals("COMPOSE_PROJECT_NAME")) { // which docker compose would set itself
             findings.unset().add(name);
         }
         if (AMBIGUOUS.matcher(inside.substring(end)).matches()) {

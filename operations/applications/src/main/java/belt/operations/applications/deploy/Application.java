@@ -111,12 +111,19 @@ public final class Application {
                                         ProjectFileSources.paths(compose, name)),
                                 compose.inactiveServices().stream()
                                         .map(key -> compose.serviceName(name, key))
-                                        .collect(Collectors.toSet()), compose.blanks(), compose.servicesWithEnvFile().stream().map(key -> compose.serviceName(name, key)).toList())), Restarts.ALWAYS);
+                                        .collect(Collectors.toSet()),
+                                compose.blanks(),
+                                compose.servicesWithEnvFile().stream()
+                                        .map(key -> compose.serviceName(name, key))
+                                        .toList())),
+                Restarts.ALWAYS);
     }
 
-    public Compose compose() { return compose; }
+    public Compose compose() {
+        return compose;
+    }
 
-public StackSpec spec() {
+    public StackSpec spec() {
         return spec;
     }
 

@@ -1,9 +1,5 @@
 package belt.operations.applications.deploy;
 
-import belt.operations.applications.stack.ProjectContext;
-import belt.operations.applications.stack.plan.ReleaseStep;
-import java.util.stream.Stream;
-
 import belt.model.ServiceSpec;
 import belt.model.ServiceVolumes;
 import belt.model.exposure.Entrances;
@@ -15,6 +11,8 @@ import belt.model.preview.ServiceChanges;
 import belt.model.route.Route;
 import belt.operations.applications.relocation.Forecast;
 import belt.operations.applications.relocation.Relocation;
+import belt.operations.applications.stack.ProjectContext;
+import belt.operations.applications.stack.plan.ReleaseStep;
 import belt.operations.applications.stack.plan.StackPlan;
 import belt.operations.applications.stack.plan.StackRun;
 import java.util.Collection;
@@ -23,6 +21,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Describes the plans of one command to the leader.
@@ -74,9 +73,15 @@ record Proposals(
                         .flatMap(StackPlan::services)
                         .map(ServiceSpec::name)
                         .collect(Collectors.toSet());
-        List<ProjectContext> projects = executed.stream().flatMap(plan -> plan.steps().stream())
-.flatMap(step -> step instanceof ReleaseStep.RecordRelease release ? Stream.of(release.project()) : Stream.<ProjectContext>empty()).toList();
-return new Background(
+        List<ProjectContext> projects =
+                executed.stream()
+                        .flatMap(plan -> plan.steps().stream())
+                        .flatMap(step ->
+                                step instanceof ReleaseStep.RecordRelease release
+                                        ? Stream.of(release.project())
+                                        : Stream.<ProjectContext>empty())
+                        .toList();
+        return new Background(
                 executed.stream().anyMatch(StackPlan::isDeclared),
                 defined.stream()
                         .filter(spec -> !deployed.contains(spec.name()) && matters.test(spec))
@@ -85,8 +90,9 @@ return new Background(
                 predecessors,
                 executed.stream()
                         .flatMap(plan -> plan.steps().stream())
-                        .flatMap(step -> step.stoppedContainers().stream()) .toList(),
-projects.stream().flatMap(project -> project.blanks().stream()).toList(),
-projects.stream().flatMap(project -> project.fromEnvFiles().stream()).toList());
+                        .flatMap(step -> step.stoppedContainers().stream())
+                        .toList(),
+                projects.stream().flatMap(project -> project.blanks().stream()).toList(),
+                projects.stream().flatMap(project -> project.fromEnvFiles().stream()).toList());
     }
 }

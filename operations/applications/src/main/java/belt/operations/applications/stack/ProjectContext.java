@@ -1,9 +1,8 @@
 package belt.operations.applications.stack;
 
 import belt.model.preview.Blank;
-import java.util.List;
-
 import belt.model.state.StackReleases;
+import java.util.List;
 import java.util.Set;
 
 /// What distinguishes a renamed project or service from an additional one, and a missing value from an intended change.
@@ -11,7 +10,11 @@ import java.util.Set;
 /// @param inactive the names of the services whose profiles are not enabled
 /// @param blanks see {@link belt.model.preview.Background#blanks}
 /// @param fromEnvFiles the names of the services that have an `env_file`
-public record ProjectContext(StackReleases.Origin origin, Set<String> inactive, List<Blank> blanks, List<String> fromEnvFiles) {
+public record ProjectContext(
+        StackReleases.Origin origin,
+        Set<String> inactive,
+        List<Blank> blanks,
+        List<String> fromEnvFiles) {
     public static final ProjectContext NONE =
             new ProjectContext(StackReleases.Origin.UNKNOWN, Set.of(), List.of(), List.of());
 }

@@ -78,8 +78,8 @@ public record Undo(HistoryEntry entry) {
                     case Edit.OfLarge _ when entry.kind().equals(Edit.SETTINGS) ->
                             "the earlier values are not kept; edit the cluster file";
                     case Edit.OfLarge _ when entry.kind().equals(Edit.STORED_SECRET) ->
-"the earlier value is not kept; set it with belt secret set";
-case Edit.OfLarge _ when entry.kind().equals("volume") ->
+                            "the earlier value is not kept; set it with belt secret set";
+                    case Edit.OfLarge _ when entry.kind().equals("volume") ->
                             "it replaced the volume's data; see belt volume ls --retained";
                     case Edit.OfLarge _ -> "its specs were too large to be kept";
                     case Edit.OfNode _ when entry.isRemoval() -> "a removed node has to join again";

@@ -1,15 +1,14 @@
 package belt.operations.applications.stack.plan;
 
+import belt.client.ServiceSummary;
+import belt.core.Secret;
+import belt.model.ServiceId;
 import belt.model.deploy.DeploymentKind;
 import belt.model.deploy.request.DeploymentRequest;
 import belt.model.deploy.request.DeploymentStep;
-import java.util.List;
 import belt.operations.workspace.plan.Phrase;
 import belt.operations.workspace.plan.PlannedChange;
-import belt.model.ServiceId;
-import belt.client.ServiceSummary;
-
-import belt.core.Secret;
+import java.util.List;
 
 /// Steps that change a project's stored secrets, and pass new values on to its services.
 public sealed interface SecretStep extends StackStep {
@@ -31,7 +30,10 @@ public sealed interface SecretStep extends StackStep {
         public PlannedChange planned() {
             return version == 0
                     ? PlannedChange.create(KIND, name, "")
-                    : PlannedChange.update(KIND, name, Phrase.of("secret.replace", "replace version {0}", version));
+                    : PlannedChange.update(
+                            KIND,
+                            name,
+                            Phrase.of("secret.replace", "replace version {0}", version));
         }
 
         @Override
@@ -56,7 +58,12 @@ public sealed interface SecretStep extends StackStep {
         @Override
         public PlannedChange planned() {
             return PlannedChange.update(
-                            "service", service.name(), Phrase.of("secret.renew", "replace the containers that have an earlier {0}", names))
+                            "service",
+                            service.name(),
+                            Phrase.of(
+                                    "secret.renew",
+                                    "replace the containers that have an earlier {0}",
+                                    names))
                     .binding(service.id());
         }
 

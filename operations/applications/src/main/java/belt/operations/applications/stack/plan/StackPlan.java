@@ -170,7 +170,17 @@ public record StackPlan(String stack, List<StackStep> steps) implements Plan<Sta
     }
 
     /// The state of the stack from which it was made; empty if its steps are valid for any.
-    Optional<DeploymentRequest.Basis> findBasis() { return steps.stream() .flatMap(step -> switch (step) { case ReleaseStep.RecordRelease release -> Stream.of(release.seen().basis()); case ReleaseStep.RestoreRelease release -> Stream.of(release.seen().basis()); case SecretStep.TakeTurn turn -> Stream.of(turn.basis()); default -> Stream.<DeploymentRequest.Basis>empty(); })
+    Optional<DeploymentRequest.Basis> findBasis() {
+        return steps.stream()
+                .flatMap(step ->
+                        switch (step) {
+                            case ReleaseStep.RecordRelease release ->
+                                    Stream.of(release.seen().basis());
+                            case ReleaseStep.RestoreRelease release ->
+                                    Stream.of(release.seen().basis());
+                            case SecretStep.TakeTurn turn -> Stream.of(turn.basis());
+                            default -> Stream.<DeploymentRequest.Basis>empty();
+                        })
                 .findFirst();
     }
 

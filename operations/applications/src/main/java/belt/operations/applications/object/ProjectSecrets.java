@@ -1,53 +1,58 @@
-package belt.operations.applications.project;
+package belt.operations.applications.object;
 
-import java.util.ArrayList;
 import belt.client.ClusterClient;
+import belt.client.ServiceSummary;
+import belt.client.SharedFile;
+import belt.client.TaskSummary;
+import belt.core.BeltException;
+import belt.core.Secret;
+import belt.model.FileReference;
+import belt.model.RestartCondition;
+import belt.model.SecretReferences;
+import belt.model.TypedResource;
+import belt.model.UpdateStatus;
+import belt.model.state.StoredSecret;
+import belt.operations.applications.project.DeployedProject;
+import belt.operations.applications.service.Dependency;
+import belt.operations.applications.stack.LiveStack;
+import belt.operations.applications.stack.plan.ReleaseState;
+import belt.operations.applications.stack.plan.SecretStep;
+import belt.operations.applications.stack.plan.ServiceStep;
+import belt.operations.applications.stack.plan.StackPlan;
+import belt.operations.applications.stack.plan.StackStep;
+import belt.operations.workspace.state.StateProblem;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
-import java.util.stream.Collectors;
 import java.util.Comparator;
-import belt.operations.applications.service.Dependency;
-import belt.model.FileReference;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import belt.operations.applications.stack.LiveStack;
 import java.util.Map;
-import belt.operations.applications.object.ObjectProblem;
 import java.util.Optional;
-import belt.operations.applications.stack.plan.ReleaseState;
-import belt.model.RestartCondition;
-import belt.model.SecretReferences;
-import belt.operations.applications.stack.plan.SecretStep;
-import belt.operations.applications.stack.plan.ServiceStep;
-import belt.client.ServiceSummary;
 import java.util.Set;
-import belt.client.SharedFile;
-import belt.operations.applications.stack.plan.StackPlan;
-import belt.operations.applications.stack.plan.StackStep;
-import belt.operations.workspace.state.StateProblem;
-import belt.model.state.StoredSecret;
-import belt.client.TaskSummary;
 import java.util.TreeMap;
-import belt.model.TypedResource;
-import belt.model.UpdateStatus;
-
-import belt.core.Secret;
-import belt.core.BeltException;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// A project's stored secrets, and the plans that change them.
 ///
 /// @param stored by name
-public record ProjectSecrets(ClusterClient manager, String project, Map<String, TypedResource<StoredSecret>> stored, LiveStack live) {
+public record ProjectSecrets(
+        ClusterClient manager,
+        String project,
+        Map<String, TypedResource<StoredSecret>> stored,
+        LiveStack live) {
     /// @param renewed the services whose containers get the new values now
     /// @param later the jobs and stopped services, which get them when they next start
     public record Rotation(StackPlan plan, List<String> renewed, List<String> later) {}
 
     public static ProjectSecrets read(ClusterClient manager, String project) {
         var stored = new TreeMap<String, TypedResource<StoredSecret>>();
-        manager.resources().list(StoredSecret.KIND, StoredSecret.prefix(project)).forEach(each -> stored.put(each.value().name(), each));
+        manager.resources()
+                .list(StoredSecret.KIND, StoredSecret.prefix(project))
+                .forEach(each -> stored.put(each.value().name(), each));
         return new ProjectSecrets(manager, project, stored, LiveStack.of(manager));
     }
 
@@ -55,15 +60,23 @@ public record ProjectSecrets(ClusterClient manager, String project, Map<String, 
     private Set<String> usedBy(ServiceSummary service) {
         boolean unfinished =
                 service.updateStatus()
-                        .filter(status -> status.state() != UpdateStatus.State.COMPLETED && status.state() != UpdateStatus.State.ROLLBACK_COMPLETED)
+                        .filter(status ->
+                                status.state() != UpdateStatus.State.COMPLETED
+                                        && status.state() != UpdateStatus.State.ROLLBACK_COMPLETED)
                         .isPresent();
-        return Stream.concat(Stream.of(service.spec()), service.previousSpec().filter(_ -> unfinished).stream())
+        return Stream.concat(
+                        Stream.of(service.spec()),
+                        service.previousSpec().filter(_ -> unfinished).stream())
                 .flatMap(spec -> SecretReferences.usedBy(spec, this::labels).stream())
                 .collect(Collectors.toSet());
     }
 
     private Map<String, String> labels(FileReference reference) {
-        return live.files().stream().filter(file -> file.id().equals(reference.id())).findFirst().map(SharedFile::labels).orElse(Map.of());
+        return live.files().stream()
+                .filter(file -> file.id().equals(reference.id()))
+                .findFirst()
+                .map(SharedFile::labels)
+                .orElse(Map.of());
     }
 
     /// Sorted by name.
@@ -82,7 +95,8 @@ public record ProjectSecrets(ClusterClient manager, String project, Map<String, 
     public Rotation planSetting(Map<String, Secret> values) {
         ReleaseState state = ReleaseState.read(manager, project, live);
         var steps = new ArrayList<StackStep>(List.of(new SecretStep.TakeTurn(state.basis())));
-        values.forEach((name, value) -> steps.add(new SecretStep.SetSecret(name, value, version(name))));
+        values.forEach(
+                (name, value) -> steps.add(new SecretStep.SetSecret(name, value, version(name))));
         List<ServiceSummary> users = users(values.keySet());
         var waiting = new LinkedHashMap<String, ServiceSummary>();
         users.stream()
@@ -94,20 +108,30 @@ public record ProjectSecrets(ClusterClient manager, String project, Map<String, 
         while (!waiting.isEmpty()) {
             List<ServiceSummary> ready =
                     waiting.values().stream()
-                            .filter(service -> dependencies(state, service).noneMatch(each -> waiting.containsKey(each.service())))
+                            .filter(service ->
+                                    dependencies(state, service)
+                                            .noneMatch(each -> waiting.containsKey(each.service())))
                             .toList();
             for (ServiceSummary service : ready.isEmpty() ? List.copyOf(waiting.values()) : ready) {
                 dependencies(state, service)
                         .filter(each -> renewed.contains(each.service()) && awaited.add(each))
                         .forEach(each -> steps.add(new ServiceStep.Await(each, true)));
-                steps.add(new SecretStep.RenewService(service, values.keySet().stream().filter(usedBy(service)::contains).toList()));
+                steps.add(
+                        new SecretStep.RenewService(
+                                service,
+                                values.keySet().stream()
+                                        .filter(usedBy(service)::contains)
+                                        .toList()));
                 waiting.remove(service.name());
             }
         }
         return new Rotation(
                 new StackPlan(project, steps),
                 renewed,
-                users.stream().map(ServiceSummary::name).filter(name -> !renewed.contains(name)).toList());
+                users.stream()
+                        .map(ServiceSummary::name)
+                        .filter(name -> !renewed.contains(name))
+                        .toList());
     }
 
     /// The services whose containers have all exited for good. A rotation must not run them again.
@@ -116,9 +140,12 @@ public record ProjectSecrets(ClusterClient manager, String project, Map<String, 
                 .filter(service -> service.running() == 0 && service.desired() > 0)
                 .filter(service -> {
                     List<TaskSummary> tasks = DeployedProject.tasks(manager, service).toList();
-                    return !tasks.isEmpty() && tasks.stream().allMatch(task -> task.state().terminal());
+                    return !tasks.isEmpty()
+                            && tasks.stream().allMatch(task -> task.state().terminal());
                 })
-                .filter(service -> service.spec().task().restart().conditionOrDefault() != RestartCondition.ANY)
+                .filter(service ->
+                        service.spec().task().restart().conditionOrDefault()
+                                != RestartCondition.ANY)
                 .map(ServiceSummary::name)
                 .collect(Collectors.toSet());
     }
@@ -129,23 +156,37 @@ public record ProjectSecrets(ClusterClient manager, String project, Map<String, 
                 .map(each ->
                         new Dependency(
                                 each.service(),
-                                each.healthy() ? Dependency.Condition.SERVICE_HEALTHY : Dependency.Condition.SERVICE_UP,
+                                each.healthy()
+                                        ? Dependency.Condition.SERVICE_HEALTHY
+                                        : Dependency.Condition.SERVICE_UP,
                                 each.required()));
     }
 
     /// @throws BeltException.NotFound if the project has no such secret
     /// @throws BeltException.Conflict if a service uses one
     public StackPlan planRemoval(List<String> names) {
-        var steps = new ArrayList<StackStep>(List.of(new SecretStep.TakeTurn(ReleaseState.read(manager, project, live).basis())));
+        var steps =
+                new ArrayList<StackStep>(
+                        List.of(
+                                new SecretStep.TakeTurn(
+                                        ReleaseState.read(manager, project, live).basis())));
         for (String name : new LinkedHashSet<>(names)) {
             if (!stored.containsKey(name)) {
-                throw new BeltException.NotFound(StateProblem.NO_MATCH, "project " + project + " has no stored secret '" + name + "'")
+                throw new BeltException.NotFound(
+                                StateProblem.NO_MATCH,
+                                "project " + project + " has no stored secret '" + name + "'")
                         .withRemedy("belt secret ls -p " + project);
             }
             List<String> users = users(List.of(name)).stream().map(ServiceSummary::name).toList();
             if (!users.isEmpty()) {
-                throw new BeltException.Conflict(ObjectProblem.IN_USE, "the stored secret " + name + " is used by " + String.join(", ", users))
-                        .withDetail("nothing was removed; first deploy Compose files that do not use it")
+                throw new BeltException.Conflict(
+                                ObjectProblem.IN_USE,
+                                "the stored secret "
+                                        + name
+                                        + " is used by "
+                                        + String.join(", ", users))
+                        .withDetail(
+                                "nothing was removed; first deploy Compose files that do not use it")
                         .withRemedy("belt secret ls -p " + project);
             }
             steps.add(new SecretStep.RemoveSecret(name, version(name)));
