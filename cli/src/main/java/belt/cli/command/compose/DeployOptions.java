@@ -95,7 +95,7 @@ final class DeployOptions {
                                             project.readStrictly(call, targets, stored),
                                             overrides),
                             () -> Reading.storedNames(connection.await(), project.name(call)));
-            application.compose().notices().forEach(call.out()::warn);
+            application.compose().notices().forEach(call.out()::warnOnce);
             manager = connection.await();
         }
         Compose compose = application.compose();
@@ -150,6 +150,7 @@ final class DeployOptions {
             Call call, ProjectOptions project, Compose compose, Consumer<Compose> overrides)
             throws InterruptedException {
         overrides.accept(compose);
+compose.certainNotices().forEach(call.out()::warnOnce);
         if (compose.services().isEmpty()) {
             throw new BeltException.InvalidInput(
                             CliProblem.BAD_ARGUMENTS,

@@ -1,5 +1,6 @@
 package belt.cli.command.stack;
 
+import belt.operations.applications.compose.Compose;
 import belt.cli.command.Call;
 import belt.cli.command.Command;
 import belt.cli.command.Exit;
@@ -70,18 +71,17 @@ public final class StackDeploy implements Command {
         ComposeReader reader = compose.reader(call);
         Reading<Application> reading =
                 Reading.begin(
-                        stored ->
-                                Application.read(
-                                        call.io().environment(),
-                                        call.out(),
-                                        name,
-                                        reader.readStack(stored),
-                                        call.has(registryAuth)),
+                        stored -> read(call, name, reader.readStack(stored)),
                         () -> Reading.storedNames(call.apis().recentManager(), name));
         return DeployRun.replanning(call, () -> deploy(call, name, reading));
     }
 
-    private int deploy(Call call, String name, Reading<Application> reading)
+    private Application read(Call call, String name, Compose files) throws InterruptedException {
+files.certainNotices().forEach(call.out()::warnOnce);
+return Application.read(call.io().environment(), call.out(), name, files, call.has(registryAuth));
+}
+
+private int deploy(Call call, String name, Reading<Application> reading)
             throws InterruptedException {
         Application application =
                 reading.settle(() -> Reading.storedNames(connect(call, name), name));

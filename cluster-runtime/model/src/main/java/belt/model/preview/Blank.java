@@ -5,7 +5,7 @@ import java.util.List;
 /// A text of a Compose file with gaps where its variables had no value. Commands are split into words later, so white space, quotes and the
 /// form of a health check are ignored.
 ///
-/// @param key the name of an environment variable, or `command`, `entrypoint` or `test`
+/// @param key the name of an environment variable, or the Compose key of a command or health check
 /// @param text with a {@link #GAP} for each such variable
 public record Blank(String key, String text) {
     public static final String GAP = "\0";

@@ -151,7 +151,12 @@ public record Compose(
                 variableUse);
     }
 
-    /// Sorted, so that the same files give the same request.
+    /// The notices, unless the project's stored secrets are not known yet and could change them.
+public List<String> certainNotices() {
+return variableUse.stored().isProvisional() ? List.of() : notices;
+}
+
+/// Sorted, so that the same files give the same request.
     public List<Blank> blanks() {
         return variableUse.blanks().stream()
                 .sorted(Comparator.comparing(Blank::key).thenComparing(Blank::text))

@@ -69,7 +69,11 @@ public final class StoredNames {
         return !asked.isEmpty();
     }
 
-    /// Whether a reading with these names would have another result.
+    boolean isProvisional() {
+return !known && matter();
+}
+
+/// Whether a reading with these names would have another result.
     boolean differFrom(Set<String> names) {
         return !known && (!assumed.isEmpty() || !Collections.disjoint(asked, names));
     }
