@@ -41,6 +41,7 @@ final class ComposeConfig implements Command {
                                 Spec.Group.SERVICES,
                                 "compose config",
                                 "Print a Compose project, merged and with variables resolved")
+                        .target(Spec.Target.CLUSTER)
                         .options(services, volumes, images, format)
                         .example("belt compose config", "print the project in the long syntax")
                         .example("belt compose config -q", "only validate the files")
@@ -53,6 +54,9 @@ final class ComposeConfig implements Command {
 
     @Override
     public int run(Call call) throws InterruptedException {
+        if (call.given(Globals.CONTEXT)) {
+            var _ = call.cluster(); // A misspelled name must not pass for an offline cluster.
+        }
         Compose compose =
                 Reading.of(
                         stored -> project.readStrictly(call, List.of(), stored),
