@@ -150,7 +150,7 @@ final class DeployOptions {
             Call call, ProjectOptions project, Compose compose, Consumer<Compose> overrides)
             throws InterruptedException {
         overrides.accept(compose);
-compose.certainNotices().forEach(call.out()::warnOnce);
+        compose.certainNotices().forEach(call.out()::warnOnce);
         if (compose.services().isEmpty()) {
             throw new BeltException.InvalidInput(
                             CliProblem.BAD_ARGUMENTS,

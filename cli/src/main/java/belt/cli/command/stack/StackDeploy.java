@@ -1,6 +1,5 @@
 package belt.cli.command.stack;
 
-import belt.operations.applications.compose.Compose;
 import belt.cli.command.Call;
 import belt.cli.command.Command;
 import belt.cli.command.Exit;
@@ -9,6 +8,7 @@ import belt.cli.command.Opt;
 import belt.cli.command.Spec;
 import belt.client.ClusterClient;
 import belt.core.BeltException;
+import belt.operations.applications.compose.Compose;
 import belt.operations.applications.compose.ComposeReader;
 import belt.operations.applications.compose.Reading;
 import belt.operations.applications.deploy.Application;
@@ -77,11 +77,12 @@ public final class StackDeploy implements Command {
     }
 
     private Application read(Call call, String name, Compose files) throws InterruptedException {
-files.certainNotices().forEach(call.out()::warnOnce);
-return Application.read(call.io().environment(), call.out(), name, files, call.has(registryAuth));
-}
+        files.certainNotices().forEach(call.out()::warnOnce);
+        return Application.read(
+                call.io().environment(), call.out(), name, files, call.has(registryAuth));
+    }
 
-private int deploy(Call call, String name, Reading<Application> reading)
+    private int deploy(Call call, String name, Reading<Application> reading)
             throws InterruptedException {
         Application application =
                 reading.settle(() -> Reading.storedNames(connect(call, name), name));

@@ -110,7 +110,7 @@ public final class ComposePart {
                             Compose compose =
                                     project.map(reader -> reader.readStrictly(List.of(), names))
                                             .orElseGet(() -> stack.readStack(names));
-compose.certainNotices().forEach(out::warnOnce);
+                            compose.certainNotices().forEach(out::warnOnce);
                             Application application =
                                     Application.read(
                                                     environment,

@@ -152,11 +152,11 @@ public record Compose(
     }
 
     /// The notices, unless the project's stored secrets are not known yet and could change them.
-public List<String> certainNotices() {
-return variableUse.stored().isProvisional() ? List.of() : notices;
-}
+    public List<String> certainNotices() {
+        return variableUse.stored().isProvisional() ? List.of() : notices;
+    }
 
-/// Sorted, so that the same files give the same request.
+    /// Sorted, so that the same files give the same request.
     public List<Blank> blanks() {
         return variableUse.blanks().stream()
                 .sorted(Comparator.comparing(Blank::key).thenComparing(Blank::text))

@@ -70,10 +70,10 @@ public final class StoredNames {
     }
 
     boolean isProvisional() {
-return !known && matter();
-}
+        return !known && matter();
+    }
 
-/// Whether a reading with these names would have another result.
+    /// Whether a reading with these names would have another result.
     boolean differFrom(Set<String> names) {
         return !known && (!assumed.isEmpty() || !Collections.disjoint(asked, names));
     }
