@@ -1,5 +1,6 @@
 package belt.cli;
 
+import belt.cli.command.ProjectSelection;
 import belt.cli.command.Call;
 import belt.cli.command.Catalog;
 import belt.cli.command.Command;
@@ -254,7 +255,7 @@ public final class Belt {
         }
         int exit;
         try (call) {
-            exit = execute(command, call);
+            exit = execute(command, ProjectSelection.apply(call));
         } finally {
             call.out().endResults();
         }

@@ -52,7 +52,6 @@ public final class Main {
                 directory,
                 Path.of(System.getProperty("belt.home", directory.toString())),
                 InstantSource.system(),
-                new TerminalWidth(System.getenv("COLUMNS")),
-                sudo);
+                new TerminalWidth(System.getenv("COLUMNS")), sudo, Optional.empty());
     }
 }

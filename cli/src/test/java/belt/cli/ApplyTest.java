@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 /// `belt apply` on a real cluster: the steps that were checked are the steps that run.
 class ApplyTest {
     /// Printed each time `up` has read the file.
-    private static final String READ = "is not expanded";
+    private static final String READ = "variables: belt.yaml";
 
     private static HostedCluster cluster;
 
@@ -47,7 +47,8 @@ class ApplyTest {
                 cluster: demo
                 provider: hosted
                 machines: [{name: node1, role: manager, size: 512mb}]
-                services: {web: {image: example/web, replicas: 0, env: {MODE: %s, OTHER: "${X}"}}}
+                services: {web: {image: example/web, replicas: 0, env: {MODE: "${MODE}"}}}
+                variables: {MODE: %s}
                 """
                         .formatted(mode));
     }

@@ -112,6 +112,10 @@ public record Call(
                 connections);
     }
 
+    Call withIo(Io other) {
+        return new Call(spec, values, other, tree, out, interrupts, connections);
+    }
+
     /// The same call with another `--timeout`.
     public Call withTimeout(Duration timeout) {
         return new Call(

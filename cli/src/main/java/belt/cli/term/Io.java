@@ -1,5 +1,6 @@
 package belt.cli.term;
 
+import belt.operations.workspace.invocation.ProjectSettings;
 import belt.operations.workspace.invocation.Environment;
 import belt.operations.workspace.invocation.Sudo;
 import java.io.FilterInputStream;
@@ -25,6 +26,7 @@ import java.util.function.IntSupplier;
 /// @param clock the time
 /// @param columns the terminal's width, asked only when it matters; 0 if unknown
 /// @param sudo present if belt runs as root on behalf of a user
+/// @param project present if the command follows a cluster file
 public record Io(
         InputStream in,
         PrintStream out,
@@ -35,7 +37,8 @@ public record Io(
         Path home,
         InstantSource clock,
         IntSupplier columns,
-        Optional<Sudo> sudo) {
+        Optional<Sudo> sudo,
+        Optional<ProjectSettings> project) {
 
     /// Coordinates writes to the operator's terminal with live lines and questions.
     public Io {
@@ -55,7 +58,7 @@ public record Io(
             Path home,
             InstantSource clock,
             IntSupplier columns) {
-        this(in, out, err, terminals, env, directory, home, clock, columns, Optional.empty());
+        this(in, out, err, terminals, env, directory, home, clock, columns, Optional.empty(), Optional.empty());
     }
 
     /// Under sudo, gives the files that were written to the user.
@@ -66,7 +69,11 @@ public record Io(
     }
 
     public Io withEnv(Map<String, String> other) {
-        return new Io(in, out, err, terminals, other, directory, home, clock, columns, sudo);
+        return new Io(in, out, err, terminals, other, directory, home, clock, columns, sudo, project);
+    }
+
+    public Io withProject(ProjectSettings settings) {
+        return new Io(in, out, err, terminals, env, directory, home, clock, columns, sudo, Optional.of(settings));
     }
 
     /// For a command that asks nothing and whose results go elsewhere.
@@ -80,11 +87,10 @@ public record Io(
                 directory,
                 home,
                 clock,
-                columns,
-                sudo);
-    }
+                columns, sudo, project);
+}
 
-    /// The operator's terminal, to be taken before another program asks something there.
+/// The operator's terminal, to be taken before another program asks something there.
     public Screen screen() {
         return ScreenStream.of(err).screen();
     }
@@ -118,7 +124,8 @@ public record Io(
 
     /// The part that operations use.
     public Environment environment() {
-        return new Environment(env, directory, home, clock, in, new OperatorTerminal(this), sudo);
+        var plain = new Environment(env, directory, home, clock, in, new OperatorTerminal(this), sudo);
+        return project.isEmpty() ? plain : plain.withProject(project.get());
     }
 
     /// An environment variable; empty if it is unset or empty.

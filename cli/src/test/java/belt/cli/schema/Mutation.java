@@ -25,10 +25,10 @@ record Mutation(String path, String change, Supplier<String> yaml) {
 
     private static final String PLACEHOLDER = "mutated value";
 
-    /// @param variables whether scalars are also replaced with variables that have the same value
-    static List<Mutation> allOf(String yaml, boolean variables) {
+    /// Scalars are also replaced with variables that have the same value.
+    static List<Mutation> allOf(String yaml) {
         var all = new ArrayList<Mutation>();
-        collect("", Validator.load(yaml), Json::spaced, variables, all);
+        collect("", Validator.load(yaml), Json::spaced, all);
         return all;
     }
 
@@ -37,7 +37,7 @@ record Mutation(String path, String change, Supplier<String> yaml) {
             String path,
             Object node,
             Function<Object, String> document,
-            boolean variables,
+            
             List<Mutation> all) {
         var values = new ArrayList<>(VALUES);
         values.add("[" + Json.spaced(node) + "]");
@@ -68,7 +68,6 @@ record Mutation(String path, String change, Supplier<String> yaml) {
                         child,
                         value,
                         other -> document.apply(with(map, key, other)),
-                        variables,
                         all);
             });
         } else if (node instanceof List<?> list) {
@@ -79,14 +78,11 @@ record Mutation(String path, String change, Supplier<String> yaml) {
                         path + "/" + i,
                         list.get(i),
                         other -> document.apply(with(list, index, other)),
-                        variables,
                         all);
             }
         } else {
             values.add("'" + node + "'");
-            if (variables) {
-                values.add("'${UNSET:-" + node + "}'");
-            }
+            values.add("'${UNSET:-" + node + "}'");
         }
         for (String value : values) {
             all.add(

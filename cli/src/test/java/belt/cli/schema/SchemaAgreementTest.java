@@ -71,7 +71,7 @@ class SchemaAgreementTest {
             read(sample, compose);
             assertThat(validator.errors(sample)).as(name).isEmpty();
 
-            var mutations = new ArrayList<>(Mutation.allOf(sample, compose));
+            var mutations = new ArrayList<>(Mutation.allOf(sample));
             mutations.removeIf(each ->
                     compose && !each.path().contains("/x-belt/") && !isExtensionValue(each));
             Collections.shuffle(mutations, new Random(SEED));

@@ -41,7 +41,9 @@ class FleetGuideIT {
     void growsOperatesAndShrinksACluster(@TempDir Path folder) throws Exception {
         assertThat(NODES).as("belt.machines").isBetween(8, 3000);
         page = new ManualPage("docs/guides/fleet.md", "belt (node|service) ls.*");
-        page.substitute("worker[1:2997]", "worker[1:2],sim[3:" + WORKERS + "]");
+        // The bed simulates the machines whose names begin with sim.
+        page.substitute("worker[1:${WORKERS}]", "worker[1:2]${SIMULATED:+,sim[3:$WORKERS]}");
+        page.substitute("WORKERS=2997", "SIMULATED=1\nWORKERS=2997");
         page.substitute("2997", Integer.toString(WORKERS));
         page.substitute("3000 Ready", NODES + " Ready");
         Needs.assumeMet();

@@ -1,5 +1,6 @@
 package belt.cli.command.compose;
 
+import belt.cli.command.PlanHeading;
 import belt.cli.command.Call;
 import belt.cli.command.Globals;
 import belt.cli.command.Opt;
@@ -102,7 +103,8 @@ final class DeployOptions {
                             compose.name(),
                             compose,
                             call.has(registryAuth));
-            manager = connection.await();
+            PlanHeading.show(call, compose, application.spec().services().values());
+manager = connection.await();
         }
         if (call.has(build)) {
             application = application.withSpec(PublishedImages.ignore(application.spec()));

@@ -1,5 +1,6 @@
 package belt.cli.command.compose;
 
+import belt.cli.command.ClusterFiles;
 import belt.cli.command.Call;
 import belt.cli.command.Globals;
 import belt.cli.problem.CliProblem;
@@ -29,21 +30,20 @@ final class ProjectCluster {
                         directory.get(),
                         call.io().directory(),
                         call.workspace().folder().resolveSibling(""))
-                .flatMap(each -> ClusterFileReader.NAMES.stream().map(each::resolve))
-                .filter(Files::exists)
+                .flatMap(each -> ClusterFiles.findIn(each).stream())
                 .findFirst()
                 .ifPresent(file -> compare(call, file, active.get()));
     }
 
     private static void compare(Call call, Path file, String active) {
-        String named = ClusterFileReader.findName(file).orElse(active);
+        String named = findName(call, file).orElse(active);
         if (named.equals(active) || !call.workspace().clusters().contains(named)) {
             return;
         }
         String difference =
                 "the current cluster is '%s', but %s names cluster '%s'"
                         .formatted(active, file, named);
-        if (!hasClusterFile(file.resolveSibling(""), active)) {
+        if (!hasClusterFile(call, file.resolveSibling(""), active)) {
             throw new BeltException.InvalidInput(CliProblem.OTHER_CLUSTER, difference)
                     .withDetail(
                             "nothing was changed; add --context %s or --context %s"
@@ -54,10 +54,19 @@ final class ProjectCluster {
         call.out().warn(difference + "; using " + active);
     }
 
-    private static boolean hasClusterFile(Path directory, String cluster) {
+    /// Empty if the file is unreadable or is not a cluster file.
+    private static Optional<String> findName(Call call, Path file) {
+        try {
+            return ClusterFiles.read(call, file).instance().findCluster();
+        } catch (BeltException _) {
+            return Optional.empty();
+        }
+    }
+
+    private static boolean hasClusterFile(Call call, Path directory, String cluster) {
         try (Stream<Path> files = Files.list(directory)) {
-            return files.filter(file -> file.toString().matches(".*\\.ya?ml"))
-                    .flatMap(file -> ClusterFileReader.findName(file).stream())
+            return files.filter(file -> file.toString().matches(".*\\.ya?ml(\\.peb)?"))
+                    .flatMap(file -> findName(call, file).stream())
                     .anyMatch(cluster::equals);
         } catch (IOException _) {
             return false;

@@ -118,7 +118,7 @@ record ClusterSelfTest(
                             .formatted(role, quoted(SERVER_COMMAND), port(role))
                             .indent(2));
         }
-        files.write("belt.yaml", cluster.toString());
+        files.write("belt.yaml", cluster.toString().replace("$", "$$") + "variables: {}\n");
         files.write("compose.yaml", compose.toString());
         belt.run("up", "-y", "--accept-risk", "cost", "belt.yaml");
     }

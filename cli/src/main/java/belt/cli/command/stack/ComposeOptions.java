@@ -1,5 +1,6 @@
 package belt.cli.command.stack;
 
+import belt.operations.workspace.invocation.ProjectSettings;
 import belt.cli.command.Call;
 import belt.cli.command.Opt;
 import belt.core.BeltException;
@@ -67,6 +68,10 @@ final class ComposeOptions {
             return given.stream()
                     .map(name -> name.startsWith("~/") ? call.io().path(name).toString() : name)
                     .toList();
+        }
+        List<Path> declared = call.io().project().map(ProjectSettings::files).orElse(List.of());
+        if (!declared.isEmpty()) {
+            return declared.stream().map(Path::toString).toList();
         }
         Path folder = call.io().directory();
         nameUnread(call);

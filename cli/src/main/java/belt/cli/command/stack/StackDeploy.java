@@ -1,5 +1,7 @@
 package belt.cli.command.stack;
 
+import belt.operations.applications.compose.Compose;
+import belt.cli.command.PlanHeading;
 import belt.cli.command.Call;
 import belt.cli.command.Command;
 import belt.cli.command.Exit;
@@ -65,13 +67,12 @@ public final class StackDeploy implements Command {
     @Override
     public int run(Call call) throws InterruptedException {
         String name = stackName(call.argument(0));
-        Application application =
-                Application.read(
+        Compose files = compose.read(call);
+Application application = Application.read(
                         call.io().environment(),
                         call.out(),
-                        name,
-                        compose.read(call),
-                        call.has(registryAuth));
+                        name, files, call.has(registryAuth));
+PlanHeading.show(call, files, application.spec().services().values());
         return DeployRun.replanning(call, () -> deploy(call, name, application));
     }
 

@@ -1,5 +1,6 @@
 package belt.cli.command.up;
 
+import belt.cli.command.ClusterFiles;
 import belt.cli.command.Call;
 import belt.cli.command.Globals;
 import belt.cli.command.PlanInputs;
@@ -27,10 +28,7 @@ final class FileArgument {
     }
 
     private static Path inFolder(Call call, Path folder) {
-        return ClusterFileReader.NAMES.stream()
-                .map(folder::resolve)
-                .filter(Files::exists)
-                .findFirst()
+        return ClusterFiles.findIn(folder)
                 .orElseThrow(() -> missing(call, folder));
     }
 
@@ -56,8 +54,8 @@ final class FileArgument {
         }
         if (!Files.exists(file) && word.matches("[a-z][a-z0-9-]*")) {
             Path examples = call.io().home().resolve("examples");
-            for (String name : List.of(word + ".yaml", word + "/belt.yaml")) {
-                Path example = examples.resolve(name);
+            for (String name : List.of(".yaml", "/belt.yaml", "/belt.yaml.peb")) {
+                Path example = examples.resolve(word + name);
                 if (Files.isRegularFile(example)) {
                     call.out().detail("reading " + example);
                     return read(call, example, maxNames);
@@ -89,6 +87,10 @@ final class FileArgument {
 
     private static ClusterFile read(Call call, Path file, int maxNames) {
         PlanInputs.addFile(file);
-        return ClusterFileReader.read(file, maxNames, call.io().env());
+        ClusterFile read = ClusterFileReader.read(ClusterFiles.read(call, file).instance(), maxNames, call.io().env());
+        if (read.source().templated()) {
+            PlanInputs.add(read.source().rendered().data(true));
+        }
+        return read;
     }
 }

@@ -1,5 +1,8 @@
 package belt.cli.command.up;
 
+import belt.operations.up.clusterfile.ClusterTemplate;
+import belt.core.NodePattern;
+import belt.cli.command.ClusterFiles;
 import belt.cli.command.Call;
 import belt.cli.command.Globals;
 import belt.cli.command.UnusedOptions;
@@ -35,9 +38,7 @@ final class StarterFile {
     static Optional<ClusterFile> offer(Call call, StarterOptions options) {
         Path directory = call.io().path(call.arguments().isEmpty() ? "." : call.argument(0));
         if (!Files.isDirectory(directory)
-                || ClusterFileReader.NAMES.stream()
-                        .map(directory::resolve)
-                        .anyMatch(Files::exists)) {
+                || ClusterFiles.findIn(directory).isPresent()) {
             return Optional.empty();
         }
         Environment environment = call.io().environment();
@@ -71,10 +72,11 @@ final class StarterFile {
                         + Yaml.text(Map.of("cluster", name))
                         + Yaml.text(Map.of("provider", machine.destination().provider().name()))
                         + "machines:\n"
-                        + machine.yaml().indent(2)
+                        + machine.yaml().replace("$", "$$").indent(2)
++ (machine.yaml().contains("$") ? "variables: {}\n" : "")
                         + (project.isPresent() ? "project: .\n" : "");
         Path path = directory.resolve("belt.yaml");
-        ClusterFile file = ClusterFileReader.parse(path.toString(), text);
+        ClusterFile file = ClusterFileReader.read(new ClusterTemplate(path.toString(), text, environment::deploymentVariable).instance(), NodePattern.LIMIT, Map.of());
         String introduction =
                 project.isPresent()
                         ? "This directory has a Compose file but no belt.yaml. The following belt.yaml runs the project on "

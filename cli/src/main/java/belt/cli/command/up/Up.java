@@ -1,5 +1,6 @@
 package belt.cli.command.up;
 
+import belt.cli.command.PlanHeading;
 import belt.cli.command.Call;
 import belt.cli.command.Command;
 import belt.cli.command.Exit;
@@ -41,6 +42,9 @@ final class Up implements Command {
                     .help(
                             "send your registry credentials to the nodes for images in Compose files");
 
+    private final Opt<Boolean> render = Opt.flag("--render").help("print the cluster file with its template and variables resolved, and exit");
+    private final Opt<Boolean> showSecrets = Opt.flag("--show-secrets").help("with --render, include the values that may be secrets");
+
     private final StarterOptions starter = new StarterOptions();
     private final UpRounds.PlanExecutor executor;
 
@@ -56,7 +60,7 @@ final class Up implements Command {
                         .askingManager()
                         .arguments(FileArgument.SYNTAX)
                         .executingItsPlan()
-                        .options(registryAuth)
+                        .options(registryAuth, render, showSecrets)
                         .example("belt up", "apply belt.yaml in the current directory")
                         .example("belt up quickstart", "start the bundled example")
                         .example(
@@ -77,6 +81,10 @@ final class Up implements Command {
 
     @Override
     public int run(Call call) throws InterruptedException {
+        if (call.given(render) && call.has(render)) {
+            call.out().document(FileArgument.read(call).source().rendered().data(call.has(showSecrets)), "yaml");
+            return Exit.DONE;
+        }
         UnusedOptions.rejectLimits(call); // before belt.yaml is written
         ClusterFile file =
                 StarterFile.offer(call, starter).orElseGet(() -> FileArgument.read(call));
@@ -96,15 +104,8 @@ final class Up implements Command {
                         call.invocation().out(),
                         file,
                         call.has(registryAuth));
+        PlanHeading.show(call, file.source().project(), compose.findCompose(), compose.definedServices());
 
-        for (ClusterFile.Service service : file.services()) {
-            if (service.wanted().env().stream().anyMatch(each -> each.contains("${"))) {
-                call.out()
-                        .warn(
-                                service.where()
-                                        + ": ${…} is not expanded; variables are substituted only in Compose files");
-            }
-        }
         boolean fresh = !call.workspace().clusters().contains(file.name());
         ClusterState existing = fresh ? null : call.workspace().require(file.name());
         if (existing == null) {

@@ -32,6 +32,7 @@ public sealed interface YamlNode {
     record Scalar(Place place, String key, String text, boolean plain, String tag)
             implements YamlNode {
         static final String NULL = "tag:yaml.org,2002:null";
+        private static final String COMPUTED = "belt:computed";
 
         @Override
         public Scalar below(String other) {
@@ -41,6 +42,20 @@ public sealed interface YamlNode {
         /// Replaces the text with a quoted one, which is always read as text.
         public Scalar quoted(String other) {
             return new Scalar(place, key, other, false, tag);
+        }
+
+        /// Replaces the text with one that a template has produced. It can be a number or a boolean, but never null or a merge key.
+        public Scalar computed(String other) {
+            return new Scalar(
+                    place,
+                    key,
+                    other,
+                    plain && other.matches("true|false|0|-?[1-9][0-9]*"),
+                    COMPUTED);
+        }
+
+        public boolean isComputed() {
+            return tag.equals(COMPUTED);
         }
     }
 

@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /// The part of `belt up` for webhooks and the heartbeat.
-record AlertsPart(Apis apis, Environment environment, Reporter out) {
+record AlertsPart(Apis apis, Reporter out) {
     List<UpStep> steps(ClusterFile file, CurrentState now) throws InterruptedException {
         var stored = new TreeMap<String, AlertReceiver>();
         if (!now.nodes().isEmpty()) {
@@ -40,7 +40,7 @@ record AlertsPart(Apis apis, Environment environment, Reporter out) {
                     entry.variable().isEmpty()
                             ? Optional.of(entry.url())
                             : entry.variable()
-                                    .flatMap(environment::variable)
+                                    .flatMap(file.source().credentials()).filter(value -> !value.isEmpty())
                                     .map(String::strip)
                                     .map(Secret::of);
             if (url.isEmpty() && current != null && current.format() == entry.format()) {

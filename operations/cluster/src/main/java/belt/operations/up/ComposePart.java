@@ -1,5 +1,6 @@
 package belt.operations.up;
 
+import belt.operations.workspace.invocation.ProjectSettings;
 import belt.client.ClusterClient;
 import belt.client.PublishedPort;
 import belt.core.BeltException;
@@ -50,11 +51,13 @@ public final class ComposePart {
     private final ClusterFile file;
     private final Optional<StackSpec> spec;
     private final Optional<Application> application;
+private final Optional<Compose> compose;
 
     /// Whether the stack is named after its directory, which can change unintentionally.
     private final boolean unnamed;
 
-    private ComposePart(ClusterFile file, Optional<Application> application, boolean unnamed) {
+    private ComposePart(ClusterFile file, Optional<Compose> compose, Optional<Application> application, boolean unnamed) {
+this.compose = compose;
         this.file = file;
         this.application = application;
         this.spec = application.map(Application::spec);
@@ -66,8 +69,9 @@ public final class ComposePart {
     /// @param registryAuth whether nodes pull images with what `docker login` keeps here
     /// @throws BeltException.InvalidInput if one is wrong, or wants a port that the cluster's file gives to a service of its own
     public static ComposePart of(
-            Environment environment, Reporter out, ClusterFile file, boolean registryAuth)
-            throws InterruptedException {
+            Environment operator, Reporter out, ClusterFile file, boolean registryAuth) throws InterruptedException {
+ProjectSettings settings = file.source().project();
+Environment environment = operator.withProject(settings);
         Optional<ProjectReader> project =
                 findProject(environment, file).map(found -> new ProjectReader(found, environment));
         Optional<Compose> files =
@@ -81,7 +85,7 @@ public final class ComposePart {
                                                         environment.directory(),
                                                         environment)));
         if (files.isEmpty()) {
-            return new ComposePart(file, Optional.empty(), false);
+            return new ComposePart(file, files, Optional.empty(), false);
         }
         Compose compose = files.get();
         compose.notices().forEach(out::warn);
@@ -89,15 +93,14 @@ public final class ComposePart {
                 Application.read(
                                 environment,
                                 out,
-                                compose.name().isEmpty() ? file.name() : compose.name(),
+                                Stream.of(settings.name(), compose.name(), file.name()).filter(name -> !name.isEmpty()).findFirst().orElseThrow(),
                                 compose,
                                 registryAuth)
                         .withRestarts(Application.Restarts.WITH_CHANGES);
         refuseSharedPorts(file, application.spec());
         application.spec().requireWildcardZones(() -> file.dns().map(DnsEntry::settings));
         return new ComposePart(
-                file,
-                Optional.of(application),
+                file, files, Optional.of(application),
                 project.filter(reader -> reader.findExplicitName().isEmpty()).isPresent());
     }
 
@@ -109,7 +112,12 @@ public final class ComposePart {
                                 ComposeFiles.Request.in(environment.path(directory)), environment));
     }
 
-    /// The credentials with which nodes pull the stack's images.
+    /// The content of the Compose files.
+public Optional<Compose> findCompose() {
+return compose;
+}
+
+/// The credentials with which nodes pull the stack's images.
     ImageLogins logins() {
         return application.map(Application::logins).orElse(ImageLogins.NONE);
     }
@@ -182,7 +190,7 @@ public final class ComposePart {
     }
 
     /// The specs of all services: the file's own and the stack's.
-    List<ServiceSpec> definedServices() {
+    public List<ServiceSpec> definedServices() {
         return Stream.concat(
                         file.services().stream().map(ClusterFile.Service::wanted),
                         spec.stream().flatMap(stack -> stack.services().values().stream()))

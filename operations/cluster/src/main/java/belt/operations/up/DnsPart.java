@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 
 /// The part of `belt up` for the DNS settings.
-record DnsPart(Apis apis, Environment environment) {
+record DnsPart(Apis apis) {
     /// Adds the step that changes the settings, if any. It precedes the steps that need them: removals and deployments.
     void addTo(List<UpStep> steps, ClusterFile file, CurrentState now) throws InterruptedException {
         Optional<DnsSettings> stored =
@@ -25,7 +25,7 @@ record DnsPart(Apis apis, Environment environment) {
             return;
         }
         DnsEntry entry = file.dns().get();
-        String value = environment.variable(entry.variable()).orElse("").strip();
+        String value = file.source().credentials().apply(entry.variable()).orElse("").strip();
         // Unchanged settings keep the stored credentials if the variable is not set.
         DnsSettings wanted =
                 entry.settings()

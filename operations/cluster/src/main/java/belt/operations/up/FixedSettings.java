@@ -105,14 +105,11 @@ record FixedSettings(
 
     /// Autoscaled machines come and go, so an edit applies to the next ones.
     private List<Member> members(Map<String, Machine> machines) {
-        Set<String> autoscaled =
-                file.rules().groups().stream()
-                        .map(group -> group.machines().where())
-                        .collect(Collectors.toSet());
+        Set<String> autoscaled = file.autoscaledNames();
         var members = new ArrayList<Member>();
         for (ClusterFile.Machines group : file.machines()) {
             ProviderType type = types.apply(group.provider());
-            for (int i = 0; i < group.names().size() && !autoscaled.contains(group.where()); i++) {
+            for (int i = 0; i < group.names().size() && !autoscaled.contains(group.names().get(i)); i++) {
                 Machine machine = machines.get(group.names().get(i));
                 if (machine != null && machine.provider().equals(group.provider())) {
                     members.add(

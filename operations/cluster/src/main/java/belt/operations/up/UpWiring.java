@@ -267,7 +267,7 @@ public final class UpWiring {
                 fileRules(file, compose),
                 groups(),
                 alerts(),
-                new DnsPart(access.apis(), context.environment()),
+                new DnsPart(access.apis()),
                 risks);
     }
 
@@ -277,7 +277,7 @@ public final class UpWiring {
     }
 
     private AlertsPart alerts() {
-        return new AlertsPart(access.apis(), context.environment(), context.out());
+        return new AlertsPart(access.apis(), context.out());
     }
 
     private StateReader stateReader() {

@@ -8,6 +8,9 @@ public enum FileProblem implements ProblemCode {
     NOT_COPIED("file.not-copied", "Check both paths and their permissions"),
     NO_GROUPS(
             "file.no-groups", "Set min or max on a group of workers in belt.yaml, and run belt up"),
+    AMBIGUOUS_DOLLAR(
+            "file.ambiguous-dollar",
+            "Add the key variables to the cluster file, and double each literal dollar sign"),
     CANNOT_RUN("file.cannot-run", "Correct the service at the location shown in the message");
 
     private final String id;

@@ -75,9 +75,9 @@ public sealed interface ValueType {
             return keys.stream().map(Key::name).toList();
         }
 
-        /// Returns the entries of a map in the file's order, and rejects unknown keys.
+        /// Returns the entries of a map in the file's order, and rejects unknown keys other than extensions (`x-…`).
         public Map<String, YamlNode> entries(YamlNode node) {
-            return node.entries(names());
+            return node.entriesBesides("x-", names());
         }
 
         /// Rejects a map that lacks a required key.

@@ -13,6 +13,7 @@ import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /// What an operation needs from the computer that it runs on. Operations read no environment, clock or system property
 /// themselves.
@@ -24,6 +25,7 @@ import java.util.Optional;
 /// @param in standard input, for files named `-`
 /// @param terminal for programs that ask by themselves
 /// @param sudo present if belt runs as root on behalf of a user
+/// @param project present if the command follows a cluster file
 public record Environment(
         Map<String, String> env,
         Path directory,
@@ -31,7 +33,19 @@ public record Environment(
         InstantSource clock,
         InputStream in,
         Terminal terminal,
-        Optional<Sudo> sudo) {
+        Optional<Sudo> sudo,
+        Optional<ProjectSettings> project) {
+    /// Without a cluster file's settings.
+    public Environment(
+            Map<String, String> env,
+            Path directory,
+            Path home,
+            InstantSource clock,
+            InputStream in,
+            Terminal terminal,
+            Optional<Sudo> sudo) {
+        this(env, directory, home, clock, in, terminal, sudo, Optional.empty());
+    }
 
     /// Without sudo.
     public Environment(
@@ -68,6 +82,15 @@ public record Environment(
 
     /// A variable that affects what is deployed, with the value that it had before sudo. The value may be empty.
     public Optional<String> deploymentVariable(String name) {
+        Supplier<Optional<String>> declared =
+                () -> project.flatMap(settings -> settings.variables().find(name));
+        // Options such as --project-name and --profile are passed in Compose's own variables.
+        return name.startsWith("COMPOSE_")
+                ? exported(name).or(declared)
+                : declared.get().or(() -> exported(name));
+    }
+
+    private Optional<String> exported(String name) {
         Optional<String> current = Optional.ofNullable(env.get(name));
         return sudo.isPresent() ? sudo.get().deploymentVariable(name, current) : current;
     }
@@ -119,7 +142,21 @@ public record Environment(
 
     /// The same with other variables.
     public Environment withEnv(Map<String, String> other) {
-        return new Environment(Map.copyOf(other), directory, home, clock, in, terminal, sudo);
+        return new Environment(
+                Map.copyOf(other), directory, home, clock, in, terminal, sudo, project);
+    }
+
+    /// The same for the project of a cluster file.
+    public Environment withProject(ProjectSettings settings) {
+        return new Environment(
+                settings.applyTo(env),
+                directory,
+                home,
+                clock,
+                in,
+                terminal,
+                sudo,
+                Optional.of(settings));
     }
 
     /// The operator's home directory.

@@ -88,6 +88,11 @@ public record Compose(
                         .noneMatch(secret -> secret.text("source").equals(name));
     }
 
+    /// The files from which it has read variables, including those under `env_file`.
+    public Set<Path> variableFiles() {
+        return variableUse.files();
+    }
+
     /// The name that the files give the application; empty if they give none.
     public String name() {
         return content.text("name");

@@ -4,12 +4,14 @@ import belt.core.BeltException;
 import belt.model.Dialect;
 import belt.operations.workspace.file.FileProblem;
 import belt.operations.workspace.invocation.Environment;
+import belt.operations.workspace.invocation.ProjectSettings;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -40,6 +42,19 @@ public record ComposeFiles(List<String> files, Path directory, List<Path> envFil
         public static Request in(Path directory) {
             return new Request(List.of(), Optional.of(directory), List.of(), false);
         }
+
+        /// Takes the directory and the files from a cluster file, unless the operator has named others.
+        private Request completed(ProjectSettings project, Path base) {
+            if (!files.isEmpty()
+                    || (directory.isPresent() && !directory.equals(project.directory()))) {
+                return this;
+            }
+            return new Request(
+                    project.files().stream().map(file -> shortest(file, base)).toList(),
+                    project.directory(),
+                    envFiles,
+                    searchParents && project.directory().isEmpty());
+        }
     }
 
     /// @throws BeltException.InvalidInput if there is no compose file
@@ -57,8 +72,10 @@ public record ComposeFiles(List<String> files, Path directory, List<Path> envFil
                                 .withDetail("looked for " + String.join(", ", NAMES)));
     }
 
-    public static Optional<ComposeFiles> find(Request request, Environment environment) {
+    public static Optional<ComposeFiles> find(Request asked, Environment environment) {
         Path base = environment.directory();
+        Request request =
+                environment.project().map(project -> asked.completed(project, base)).orElse(asked);
         Path start = directory(request, request.files(), base);
         List<Path> given =
                 !request.envFiles().isEmpty()
@@ -81,9 +98,7 @@ public record ComposeFiles(List<String> files, Path directory, List<Path> envFil
                     listed(variables, request.searchParents() ? base : start)
                             .orElseGet(() -> search(start, request.searchParents()))
                             .stream()
-                            .map(file ->
-                                    (file.startsWith(base) ? base.relativize(file) : file)
-                                            .toString())
+                            .map(file -> shortest(file, base))
                             .toList();
         }
         if (files.isEmpty()) {
@@ -99,7 +114,16 @@ public record ComposeFiles(List<String> files, Path directory, List<Path> envFil
 
     /// Whether a directory or one of its parents has a Compose file with a default name. Reads no file.
     public static boolean isInProject(Path directory) {
-        return !search(directory, true).isEmpty();
+        return findDirectory(directory).isPresent();
+    }
+
+    /// The nearest such directory.
+    public static Optional<Path> findDirectory(Path start) {
+        return search(start, true).stream().findFirst().map(Path::getParent);
+    }
+
+    private static String shortest(Path file, Path base) {
+        return (file.startsWith(base) ? base.relativize(file) : file).toString();
     }
 
     /// The directory's name as a project name; may be empty.
@@ -128,11 +152,12 @@ public record ComposeFiles(List<String> files, Path directory, List<Path> envFil
                 .orElse(base);
     }
 
+    static boolean readsDotEnv(Function<String, Optional<String>> variables) {
+        return !variables.apply("COMPOSE_DISABLE_ENV_FILE").orElse("").matches("(?i)1|t|true");
+    }
+
     private static List<Path> dotEnvFiles(Environment environment, Path... directories) {
-        if (environment
-                .deploymentVariable("COMPOSE_DISABLE_ENV_FILE")
-                .orElse("")
-                .matches("(?i)1|t|true")) {
+        if (!readsDotEnv(environment::deploymentVariable)) {
             return List.of();
         }
         return Stream.of(directories)

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -28,13 +29,13 @@ final class DotEnv {
     private final Variables variables;
     private int at;
 
-    private DotEnv(Path file, Variables known, Map<String, ? extends @Nullable Object> earlier) {
+    private DotEnv(
+            Path file, String text, Variables known, Function<String, Optional<String>> earlier) {
         this.file = file;
-        this.text = OperatorFile.text(file);
+        this.text = text;
         this.variables =
                 known.orElse(name ->
-                                Optional.ofNullable(read.get(name))
-                                        .or(() -> Optional.ofNullable((String) earlier.get(name))))
+                                Optional.ofNullable(read.get(name)).or(() -> earlier.apply(name)))
                         .inFile();
     }
 
@@ -43,15 +44,27 @@ final class DotEnv {
     /// @throws BeltException.InvalidInput with the line of a mistake, but never its text, which may hold a secret
     static Map<String, String> read(
             Path file, Variables known, Map<String, ? extends @Nullable Object> earlier) {
-        var reader = new DotEnv(file, known, earlier);
+        return read(
+                file,
+                OperatorFile.text(file),
+                known,
+                name -> Optional.ofNullable((String) earlier.get(name)));
+    }
+
+    /// Unlike Compose, this gives a value of several lines the same line ends whichever the file has.
+    static Map<String, String> readWithAnyLineEnds(
+            Path file, Variables known, Function<String, Optional<String>> earlier) {
+        return read(file, OperatorFile.text(file).replace("\r\n", "\n"), known, earlier);
+    }
+
+    private static Map<String, String> read(
+            Path file, String text, Variables known, Function<String, Optional<String>> earlier) {
+        var reader = new DotEnv(file, text, known, earlier);
         while (reader.next(NOTHING).isPresent() && reader.at < reader.text.length()) {
             MatchResult name =
                     reader.next(NAME).orElseThrow(() -> reader.wrong("expected NAME=value"));
             (name.group(2) == null
-                            ? known.find(name.group(1))
-                                    .or(() ->
-                                            Optional.ofNullable(
-                                                    (String) earlier.get(name.group(1))))
+                            ? known.find(name.group(1)).or(() -> earlier.apply(name.group(1)))
                             : Optional.of(reader.value()))
                     .ifPresent(value -> reader.read.put(name.group(1), value));
         }

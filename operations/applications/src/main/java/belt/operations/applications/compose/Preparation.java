@@ -1,6 +1,7 @@
 package belt.operations.applications.compose;
 
 import belt.core.BeltException;
+import belt.core.yaml.YamlExpansion;
 import belt.core.yaml.YamlNode;
 import belt.core.yaml.YamlNode.Mapping;
 import belt.core.yaml.YamlNode.Pair;
@@ -9,8 +10,6 @@ import belt.core.yaml.YamlNode.Sequence;
 import belt.core.yaml.YamlProblem;
 import belt.model.Dialect.Rule;
 import java.util.ArrayList;
-import java.util.HashSet;
-import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -32,8 +31,7 @@ final class Preparation {
 
     private final Project project;
 
-    /// What an anchor names is prepared once, however many aliases there are.
-    private final IdentityHashMap<YamlNode, YamlNode> done = new IdentityHashMap<>();
+    private final YamlExpansion expansion = new YamlExpansion(this::scalar);
 
     Preparation(Project project) {
         this.project = project;
@@ -41,12 +39,7 @@ final class Preparation {
 
     /// The document without its extensions (`x-…`), whose content counts where it is referenced.
     YamlNode document(YamlNode root) {
-        if (!(root instanceof Mapping mapping)) {
-            return root;
-        }
-        List<Pair> kept =
-                mapping.pairs().stream().filter(pair -> !pair.name().startsWith("x-")).toList();
-        return of(new Mapping(mapping.place(), mapping.key(), kept));
+        return expansion.document(root);
     }
 
     /// The keys of a prepared document that are tagged `!reset` or `!override`, and so cancel what files before it say.
@@ -89,59 +82,7 @@ final class Preparation {
     }
 
     YamlNode of(YamlNode node) {
-        YamlNode known = done.get(node);
-        if (known != null) {
-            return known;
-        }
-        YamlNode made =
-                switch (node) {
-                    case Scalar scalar -> scalar(scalar);
-                    case Sequence list ->
-                            new Sequence(
-                                    list.place(),
-                                    list.key(),
-                                    list.items().stream().map(this::of).toList());
-                    case Mapping mapping ->
-                            new Mapping(mapping.place(), mapping.key(), merged(mapping));
-                };
-        done.put(node, made);
-        return made;
-    }
-
-    private Pair pair(Pair pair) {
-        return new Pair(pair.key(), of(pair.value()), pair.tag());
-    }
-
-    /// The mapping's own keys, then those that it merges; of two the first.
-    private List<Pair> merged(Mapping mapping) {
-        var pairs = new ArrayList<Pair>();
-        var names = new HashSet<String>();
-        for (Pair pair : mapping.pairs()) {
-            if (!pair.merges()) {
-                names.add(pair.name());
-                pairs.add(pair(pair));
-            }
-        }
-        for (Pair pair : mapping.pairs()) {
-            if (pair.merges()) {
-                merge(of(pair.value()), names, pairs);
-            }
-        }
-        return pairs;
-    }
-
-    private static void merge(YamlNode source, Set<String> names, List<Pair> pairs) {
-        switch (source) {
-            case Mapping mapping ->
-                    mapping.pairs().stream()
-                            .filter(pair -> names.add(pair.name()))
-                            .forEach(pairs::add);
-            case Sequence list -> list.items().forEach(each -> merge(each, names, pairs));
-            case Scalar scalar ->
-                    throw scalar.bad(
-                            YamlProblem.BAD_VALUE,
-                            "the merge key << requires a mapping, not a string");
-        }
+        return expansion.of(node);
     }
 
     /// Errors do not repeat the text itself: it may hold a password.

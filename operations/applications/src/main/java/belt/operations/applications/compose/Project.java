@@ -16,7 +16,12 @@ record Project(Dialect dialect, Path folder, Variables variables, Findings findi
     /// @param files the last of them wins; none stands for the folder's `.env`, if there is one
     Project within(Path other, List<Path> files) {
         Path usual = other.resolve(".env");
-        List<Path> read = files.isEmpty() && Files.isRegularFile(usual) ? List.of(usual) : files;
+        List<Path> read =
+                files.isEmpty()
+                                && Files.isRegularFile(usual)
+                                && ComposeFiles.readsDotEnv(variables::find)
+                        ? List.of(usual)
+                        : files;
         return new Project(dialect, other, variables.withFiles(read), findings);
     }
 

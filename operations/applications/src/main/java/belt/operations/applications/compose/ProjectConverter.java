@@ -28,6 +28,7 @@ import belt.operations.workspace.file.FileProblem;
 import belt.operations.workspace.invocation.Environment;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -69,9 +70,14 @@ public final class ProjectConverter {
                 compose.builds().isEmpty()
                         ? List.of()
                         : withheld.untracked(
-                                Stream.concat(
-                                        Stream.of(compose.directory().resolve(".env")),
-                                        compose.variableUse().files().stream()));
+                                Stream.of(
+                                                List.of(compose.directory().resolve(".env")),
+                                                compose.variableUse().files(),
+                                                environment
+                                                        .project()
+                                                        .map(project -> project.variables().files())
+                                                        .orElse(List.of()))
+                                        .flatMap(Collection::stream));
         var variables = new VariableFiles(untracked, compose.variableUse().names()::contains);
         this.sources =
                 compose.dialect().has(Rule.PORTABLE_BUILD_DIGESTS)

@@ -50,7 +50,7 @@ public record AlertEntry(String name, AlertReceiver.Format format, Secret url, S
         if (!node.isMapping() && !node.isNull()) {
             throw node.bad(YamlProblem.BAD_VALUE, "expected a mapping with " + expected);
         }
-        return node.entries(known);
+        return known.isEmpty() ? node.entries(known) : node.entriesBesides("x-", known);
     }
 
     private static AlertEntry webhook(String name, YamlNode node) {

@@ -1,5 +1,6 @@
 package belt.operations.up.clusterfile;
 
+import belt.operations.workspace.invocation.ProjectSettings;
 import belt.model.Availability;
 import belt.model.ServiceSpec;
 import belt.model.kernel.KernelPolicy;
@@ -27,6 +28,7 @@ import java.util.stream.Stream;
 /// @param project the directory of a Compose project, instead of stack files
 /// @param pool where the subnets of networks come from
 /// @param rules those of its machines whose number changes
+/// @param source how it came about
 public record ClusterFile(
         String name,
         List<Machines> machines,
@@ -38,7 +40,8 @@ public record ClusterFile(
         PoolRequest pool,
         GroupRules rules,
         List<AlertEntry> alerts,
-        Optional<DnsEntry> dns) {
+        Optional<DnsEntry> dns,
+Source source) {
     public ClusterFile {
         alerts = List.copyOf(alerts);
         machines = List.copyOf(machines);
@@ -67,10 +70,7 @@ public record ClusterFile(
     }
 
     private ClusterFile withGroups(Function<Group, List<String>> names) {
-        Set<String> places =
-                rules.groups().stream()
-                        .map(group -> group.machines().where())
-                        .collect(Collectors.toSet());
+        Set<String> autoscaled = autoscaledNames();
         Stream<Machines> groups =
                 rules.groups().stream()
                         .map(group ->
@@ -80,7 +80,7 @@ public record ClusterFile(
         return new ClusterFile(
                 name,
                 Stream.concat(
-                                machines.stream().filter(each -> !places.contains(each.where())),
+                                machines.stream().filter(each -> !autoscaled.contains(each.names().getFirst())),
                                 groups)
                         .toList(),
                 services,
@@ -90,9 +90,18 @@ public record ClusterFile(
                 kernel,
                 pool,
                 rules,
-                alerts,
-                dns);
+                alerts, dns, source);
     }
+
+    /// The names that the machines of a {@link Group} can have.
+    public Set<String> autoscaledNames() {
+        return rules.groups().stream().flatMap(group -> group.machines().names().stream()).collect(Collectors.toSet());
+    }
+
+    /// @param project what the file says about its Compose project
+    /// @param credentials looks up the variables that hold the credentials under `dns` and `alerts`
+    /// @param templated whether the file's text alone does not determine its meaning
+    public record Source(ProjectSettings project, Function<String, Optional<String>> credentials, RenderedFile rendered, boolean templated) {}
 
     /// All machine names, in the file's order.
     public List<String> names() {

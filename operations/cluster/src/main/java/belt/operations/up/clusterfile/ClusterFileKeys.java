@@ -1,5 +1,6 @@
 package belt.operations.up.clusterfile;
 
+import java.util.List;
 import belt.model.state.GroupPolicy;
 import belt.operations.workspace.cluster.PoolRequest;
 import belt.operations.workspace.file.Key;
@@ -15,6 +16,20 @@ import belt.operations.workspace.file.ValueType.Section;
 /// Defines the keys of `belt.yaml`. Error messages list the keys of a section in this order.
 public final class ClusterFileKeys {
     public static final String DEFAULT_PROVIDER = "local";
+
+    static final String VARIABLES = "variables";
+    static final String ENV_FILE = "env_file";
+    static final String PROJECT_NAME = "project_name";
+    static final String COMPOSE_FILES = "compose_files";
+
+    /// The keys that define variables.
+    static final List<String> SOURCES = List.of(VARIABLES, ENV_FILE);
+
+    /// The keys that other commands than `belt up` follow too.
+    public static final List<String> SETTINGS = List.of(VARIABLES, ENV_FILE, PROJECT_NAME, COMPOSE_FILES);
+
+    /// The keys that tell those commands which cluster and project the settings belong to.
+    static final List<String> TARGET = List.of("cluster", "project", "stack", "compose");
 
     static final Choice ROLE = Choice.of("manager", "worker");
     static final Choice AVAILABILITY = Choice.of("active", "pause", "drain");
@@ -227,9 +242,11 @@ public final class ClusterFileKeys {
                             "project",
                             Basic.STRING,
                             "Directory of a [Compose project](belt-yaml.md#deploy-a-compose-project) to deploy"),
-                    Key.optional(
-                            EngineKeys.KEY,
-                            ENGINE,
+                    Key.optional(PROJECT_NAME, Basic.STRING, "Name of the project or stack; overrides `name` in the Compose files"),
+Key.optional(COMPOSE_FILES, STRINGS, "The project's Compose files, instead of the default ones; implies `project: .`"),
+Key.optional(VARIABLES, new MapOf(Basic.ANY), "[Variables](templates.md#variables) for this file and the Compose files"),
+Key.optional(ENV_FILE, STRINGS, "Files to read [variables](templates.md#variables) from, instead of `.env`"),
+Key.optional( EngineKeys.KEY, ENGINE,
                             "[Docker Engine options](belt-yaml.md#docker-engine-options) for all machines"),
                     Key.optional(
                             KernelKeys.KEY,

@@ -1,5 +1,6 @@
 package belt.operations.up.clusterfile;
 
+import java.util.Set;
 import belt.core.BeltException;
 import belt.core.NodePattern;
 import belt.core.ShellWords;
@@ -25,40 +26,58 @@ import org.jspecify.annotations.Nullable;
 public final class ClusterFileReader {
     static final String NAME = "[a-zA-Z0-9][a-zA-Z0-9_-]*";
 
-    /// The names of a directory's default cluster file.
-    public static final List<String> NAMES = List.of("belt.yaml", "belt.yml");
-
     private ClusterFileReader() {}
-
-    /// Reads only the cluster's name; empty if the file is unreadable or is not a cluster file.
-    public static Optional<String> findName(Path file) {
-        try {
-            return YamlNode.read(file.toString(), OperatorFile.text(file))
-                            instanceof YamlNode.Mapping keys
-                    ? Optional.ofNullable(keys.get("cluster")).map(YamlNode::text)
-                    : Optional.empty();
-        } catch (BeltException _) {
-            return Optional.empty();
-        }
-    }
-
-    /// @param maxNames how many names a pattern may make
-    /// @throws BeltException.InvalidInput if the file cannot be read or says something that cannot be
-    public static ClusterFile read(Path file, int maxNames, Map<String, String> environment) {
-        return parse(file.toString(), OperatorFile.text(file), maxNames, environment);
-    }
 
     /// With the usual limit of names.
     public static ClusterFile parse(String label, String text) {
         return parse(label, text, NodePattern.LIMIT, Map.of());
     }
 
-    /// @param label what to call the text in messages
+    /// @param label the file's path
+    public static ClusterFile parse(String label, String text, int maxNames, Map<String, String> environment) {
+        return read(new ClusterTemplate(label, text, name -> Optional.ofNullable(environment.get(name))).instance(), maxNames, environment);
+    }
+
     /// @param maxNames how many names a pattern may make
     /// @param environment may set the default size of a provider
-    public static ClusterFile parse(
-            String label, String text, int maxNames, Map<String, String> environment) {
-        YamlNode root = YamlNode.read(label, text);
+    /// @throws BeltException.InvalidInput if the file says something that cannot be
+    public static ClusterFile read(FileInstance instance, int maxNames, Map<String, String> environment) {
+        if (!instance.template().isTemplate()) {
+            Optional<ClusterFile> plain = findPlain(instance, maxNames, environment);
+            if (plain.isPresent()) {
+                return plain.get();
+            }
+        }
+        RenderedFile rendered = instance.render();
+        return convert(
+                instance.label(),
+                new ClusterFile.Source(instance.settings(), instance::findCredential, rendered, true),
+                maxNames,
+                environment);
+    }
+
+    /// A file that is valid without interpolation may have been written for belt 0.4.0, and must not change its meaning.
+    private static Optional<ClusterFile> findPlain(FileInstance instance, int maxNames, Map<String, String> environment) {
+        YamlNode root = instance.template().written();
+        var dollars = new LiteralDollars(root);
+        if (dollars.areVariables()) {
+            return Optional.empty();
+        }
+        var source = new ClusterFile.Source(instance.plainSettings(), instance::findExported, new RenderedFile(root, Set.of()), false);
+        ClusterFile file;
+        try {
+            file = convert(instance.label(), source, maxNames, environment);
+        } catch (BeltException.InvalidInput _) {
+            return Optional.empty(); // reading it as a template reports any mistake
+        }
+        if (dollars.arePresent()) {
+            throw dollars.refusal();
+        }
+        return Optional.of(file);
+    }
+
+    private static ClusterFile convert(String label, ClusterFile.Source source, int maxNames, Map<String, String> environment) {
+        YamlNode root = source.rendered().root();
         if (root instanceof YamlNode.Mapping keys
                 && keys.get("services") != null
                 && keys.get("cluster") == null
@@ -106,7 +125,7 @@ public final class ClusterFileReader {
                         pool(top),
                         GroupKeys.rules(root, top.get(GroupKeys.KEY), groups),
                         AlertEntry.read(top.get(AlertEntry.KEY)),
-                        Optional.ofNullable(top.get(DnsEntry.KEY)).map(DnsEntry::read));
+                        Optional.ofNullable(top.get(DnsEntry.KEY)).map(DnsEntry::read), source);
         if (file.managers() == 0) {
             throw root.require(top, "machines")
                     .bad(YamlProblem.BAD_VALUE, "no machine has the role manager")
@@ -145,7 +164,7 @@ public final class ClusterFileReader {
 
     private static void requireOneApplication(Map<String, YamlNode> top) {
         List<String> given =
-                Stream.of("project", "stack", "compose").filter(top::containsKey).toList();
+                Stream.of(top.containsKey("project") ? "project" : ClusterFileKeys.COMPOSE_FILES, "stack", "compose").filter(top::containsKey).toList();
         if (given.size() > 1) {
             throw part(top, given.getFirst())
                     .bad(
@@ -164,7 +183,8 @@ public final class ClusterFileReader {
 
     private static Optional<String> project(String label, Map<String, YamlNode> top) {
         return Optional.ofNullable(top.get("project"))
-                .map(each -> each.read(text -> sibling(label, text)));
+                .map(each -> each.read(text -> sibling(label, text)))
+                .or(() -> Optional.ofNullable(top.get(ClusterFileKeys.COMPOSE_FILES)).map(_ -> sibling(label, ".")));
     }
 
     private static String sibling(String label, String path) {
@@ -182,7 +202,7 @@ public final class ClusterFileReader {
         return part;
     }
 
-    private static String name(String text) {
+    static String name(String text) {
         if (!text.matches(NAME)) {
             throw new IllegalArgumentException(
                     "expected letters, digits, - and _, starting with a letter or digit");

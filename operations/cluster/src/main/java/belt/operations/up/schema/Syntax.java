@@ -18,15 +18,15 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/// Converts the definitions of keys to schemas. How a value may be written depends on where it appears.
+/// Converts the definitions of keys to schemas. Any scalar may contain variables. How else it may be written depends on where it appears.
 ///
 /// A schema may accept a value that the reader rejects, but must not reject one that the reader accepts.
 enum Syntax {
     /// belt's own keys in `belt.yaml`.
     CLUSTER_FILE,
-    /// `x-belt` in `belt.yaml`, where any value may be null and `x-` keys are ignored.
+    /// `x-belt` in `belt.yaml`, where any value may be null.
     EXTENSION,
-    /// `x-belt` in a Compose file, where any scalar may also contain variables.
+    /// `x-belt` in a Compose file, which may also have the tag `!reset`.
     COMPOSE_FILE;
 
     static final Schema STRING = Schema.of("$ref", "#/definitions/string");
@@ -97,10 +97,8 @@ enum Syntax {
             properties = properties.with(key.name(), property(key));
         }
         Schema map =
-                types("object").with("properties", properties).with("additionalProperties", false);
-        if (this != CLUSTER_FILE) {
-            map = map.with("patternProperties", Schema.of("^x-", true));
-        }
+                types("object").with("properties", properties).with("additionalProperties", false).with("patternProperties", Schema.of("^(x-|<<$)", true));
+        
         List<String> required =
                 section.keys().stream().filter(Key::required).map(Key::name).toList();
         Schema complete = required.isEmpty() ? Schema.EMPTY : Schema.of("required", required);
@@ -162,7 +160,7 @@ enum Syntax {
                     scalar("a size, such as 64mb", SIZE, "string", "number").with("minimum", 0);
             case PAIRS -> {
                 Schema pair =
-                        Schema.of("pattern", "^[^=]+=")
+                        Schema.of("pattern", "^[^=]+=|\\$")
                                 .with("patternErrorMessage", "Expected KEY=VALUE.");
                 yield types("object", "array", "string", "null")
                         .with(pair)
@@ -176,9 +174,7 @@ enum Syntax {
 
     private Schema choice(List<String> words) {
         Schema listed = Schema.of("enum", words);
-        return this == CLUSTER_FILE
-                ? listed
-                : Schema.anyOf(
+        return Schema.anyOf(
                         listed,
                         scalar(
                                 "one of " + String.join(", ", words),
@@ -198,8 +194,8 @@ enum Syntax {
     private Schema scalar(String expected, String pattern, String... types) {
         String others =
                 switch (this) {
-                    case CLUSTER_FILE -> "";
-                    case EXTENSION -> "|^$"; // selects the default under autoscale
+                    case CLUSTER_FILE -> "|\\$";
+                    case EXTENSION -> "|\\$|^$"; // selects the default under autoscale
                     case COMPOSE_FILE -> "|\\$|" + RESET;
                 };
         return types(types).with("pattern", "^(" + pattern + ")$" + others).with(message(expected));

@@ -13,6 +13,7 @@ import belt.provision.system.SystemRelease;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -30,7 +31,13 @@ class ClusterFileReaderTest {
     @Test
     void readsTheQuickstart() {
         ClusterFile file =
-                ClusterFileReader.read(Path.of("../../examples/quickstart.yaml"), 5, Map.of());
+                ClusterFileReader.read(
+                        ClusterTemplate.read(
+                                        Path.of("../../examples/quickstart.yaml"),
+                                        _ -> Optional.empty())
+                                .instance(),
+                        5,
+                        Map.of());
         assertThat(file.name()).isEqualTo("quickstart");
         assertThat(file.managers()).isEqualTo(3);
         assertThat(file.names())

@@ -1,0 +1,24 @@
+package belt.operations.workspace.invocation;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/// The variables that a cluster file gives to its project. Their files are read on first use.
+public interface DeclaredVariables {
+    /// The value from the cluster file, its variable files or the shell, whichever wins.
+    Optional<String> find(String name);
+
+    /// Whether no `.env` file is read implicitly.
+    boolean replacesDotEnv();
+
+    /// The files that define the variables, in the order of their precedence.
+    List<Path> sources();
+
+    /// All files that the cluster file lists under `env_file`. They must not get into images.
+    List<Path> files();
+
+    /// The variables that the shell has supplied so far.
+    Set<String> takenFromShell();
+}

@@ -1,0 +1,115 @@
+package belt.operations.up.clusterfile;
+
+import belt.core.yaml.YamlExpansion;
+import belt.core.yaml.YamlNode;
+import belt.core.yaml.YamlNode.Mapping;
+import belt.operations.workspace.file.OperatorFile;
+import belt.templates.YamlTemplate;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/// A cluster file as the operator wrote it. Only {@link #render} loads Pebble.
+public final class ClusterTemplate {
+    /// The names of a directory's default cluster file.
+    public static final List<String> NAMES =
+            List.of("belt.yaml", "belt.yml", "belt.yaml.peb", "belt.yml.peb");
+
+    private final String label;
+    private final String text;
+    private final Function<String, Optional<String>> shell;
+
+    /// Of a Pebble template only the keys that are read before rendering.
+    private final YamlNode written;
+
+    private final YamlNode merged;
+
+    /// @param label the file's path
+    /// @param shell looks up the operator's variables
+    public ClusterTemplate(String label, String text, Function<String, Optional<String>> shell) {
+        this.label = label;
+        this.text = text;
+        this.shell = shell;
+        this.written = isPebble() ? header() : YamlNode.read(label, text);
+        this.merged = merge(written);
+    }
+
+    public static ClusterTemplate read(Path file, Function<String, Optional<String>> shell) {
+        return new ClusterTemplate(file.toString(), OperatorFile.text(file), shell);
+    }
+
+    private YamlNode header() {
+        return TemplateHeader.read(
+                label,
+                text,
+                Stream.concat(ClusterFileKeys.SETTINGS.stream(), ClusterFileKeys.TARGET.stream())
+                        .toList(),
+                plainKeys());
+    }
+
+    /// The keys that Pebble must not generate.
+    private List<String> plainKeys() {
+        return ClusterFileKeys.SETTINGS;
+    }
+
+    private static YamlNode merge(YamlNode root) {
+        return new YamlExpansion(scalar -> scalar).document(root);
+    }
+
+    public String label() {
+        return label;
+    }
+
+    public FileInstance instance() {
+        return new FileInstance(this, shell);
+    }
+
+    /// Whether it has a key that `belt compose` must follow.
+    public boolean hasSettings() {
+        return ClusterFileKeys.SETTINGS.stream().anyMatch(key -> find(key).isPresent());
+    }
+
+    /// Whether it uses something that belt 0.4.0 rejected, apart from variables and merge keys.
+    boolean isTemplate() {
+        return isPebble()
+                || hasSettings()
+                || (written instanceof Mapping top
+                        && top.pairs().stream().anyMatch(pair -> pair.name().startsWith("x-")));
+    }
+
+    private boolean isPebble() {
+        return label.endsWith(".peb");
+    }
+
+    YamlNode written() {
+        return written;
+    }
+
+    /// A top-level key, before rendering and interpolation.
+    Optional<YamlNode> find(String key) {
+        return find(merged, key);
+    }
+
+    static Optional<YamlNode> find(YamlNode node, String key) {
+        return node instanceof Mapping mapping
+                ? Optional.ofNullable(mapping.get(key)).map(value -> value.below(key))
+                : Optional.empty();
+    }
+
+    /// The whole document, with its merge keys followed.
+    YamlNode render(FileVariables variables) {
+        if (!isPebble()) {
+            return merged;
+        }
+        YamlNode root = merge(YamlTemplate.render(label, text, variables::findTyped));
+        for (String key : plainKeys()) {
+            Optional<YamlNode> rendered = find(root, key);
+            if (!YamlTrees.areEqual(rendered.orElse(null), find(key).orElse(null))) {
+                throw TemplateHeader.notPlain(rendered.orElse(root).place(), key);
+            }
+        }
+        return root;
+    }
+}
