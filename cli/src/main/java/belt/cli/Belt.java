@@ -1,5 +1,6 @@
 package belt.cli;
 
+import belt.cli.command.EnvironmentSelection;
 import belt.cli.command.ProjectSelection;
 import belt.cli.command.Call;
 import belt.cli.command.Catalog;
@@ -246,7 +247,8 @@ public final class Belt {
         if (call.get(Globals.VERBOSE) > 1) {
             endEcho = Logs.echoTo(io.err());
         }
-        UnusedOptions.check(call);
+        Call selected = EnvironmentSelection.apply(call);
+UnusedOptions.check(selected);
         if (spec.group() != Spec.Group.BELT
                 && io.environment().variable(PipelineCredential.VARIABLE).isEmpty()) {
             io.environment()
@@ -255,7 +257,7 @@ public final class Belt {
         }
         int exit;
         try (call) {
-            exit = execute(command, ProjectSelection.apply(call));
+            exit = execute(command, ProjectSelection.apply(selected));
         } finally {
             call.out().endResults();
         }

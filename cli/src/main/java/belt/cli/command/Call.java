@@ -1,5 +1,6 @@
 package belt.cli.command;
 
+import java.util.HashMap;
 import belt.cli.output.Out;
 import belt.cli.output.Style;
 import belt.cli.problem.CliProblem;
@@ -71,7 +72,7 @@ public record Call(
                 colours.applies(io, io.terminals().out()),
                 colours.applies(io, io.terminals().err()),
                 false,
-                values.find(Globals.CONTEXT).orElse(""));
+                values.find(Globals.CONTEXT).orElse(""), values.find(Globals.ENVIRONMENT).orElse(""));
     }
 
     /// The value of an option that has a default.
@@ -181,6 +182,16 @@ public record Call(
                 spec, values.with(Globals.CONTEXT, name), io, tree, out, interrupts, connections);
     }
 
+    /// The same call for the cluster of the selected environment, which binds as strongly as the option or variable that selected it.
+    Call inEnvironment(String cluster) {
+        if (given(Globals.ENVIRONMENT)) {
+            return onCluster(cluster);
+        }
+        var env = new HashMap<>(values.env());
+        env.put(Globals.CONTEXT.variable(), cluster);
+        return new Call(spec, new Values(values.options(), arguments(), env), io.withEnv(env), tree, out, interrupts, connections);
+    }
+
     /// The same call for the cluster of a cluster file.
     ///
     /// @throws BeltException.InvalidInput if `--context` or `BELT_CONTEXT` selects another cluster
@@ -194,10 +205,7 @@ public record Call(
     public void requireSelected(String name, String source) {
         String selected = find(Globals.CONTEXT).orElse(name);
         if (!selected.equals(name)) {
-            String option =
-                    given(Globals.CONTEXT)
-                            ? Globals.CONTEXT.longName()
-                            : Globals.CONTEXT.variable();
+            String option = given(Globals.CONTEXT) ? Globals.CONTEXT.longName() : Globals.CONTEXT.variable();
             throw new BeltException.InvalidInput(
                             CliProblem.OTHER_CLUSTER,
                             "%s selects cluster '%s', but %s names cluster '%s'"

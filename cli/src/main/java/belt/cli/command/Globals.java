@@ -20,7 +20,8 @@ import java.util.stream.Stream;
 public final class Globals {
     public static final Opt<String> CONTEXT =
             Opt.text("-c, --context", "NAME").help("use this cluster instead of the current one");
-    public static final Opt<List<String>> NODES =
+    public static final Opt<String> ENVIRONMENT = Opt.text("-e, --environment", "NAME").help("use this environment of the cluster file");
+public static final Opt<List<String>> NODES =
             Opt.commaList("-n, --host, --nodes", "SELECTOR")
                     .help("nodes to operate on or send the request to");
     public static final Opt<String> OUTPUT =
@@ -85,9 +86,7 @@ public final class Globals {
     /// In the order of the help.
     public static final List<Opt<?>> ALL =
             List.of(
-                    CONTEXT,
-                    NODES,
-                    OUTPUT,
+                    CONTEXT, ENVIRONMENT, NODES, OUTPUT,
                     QUIET,
                     VERBOSE,
                     YES,
@@ -110,7 +109,7 @@ public final class Globals {
 
     /// The options that commands such as `shell` and `apply` pass on to the commands that they run.
     public static final List<Opt<?>> INHERITED =
-            List.of(CONTEXT, STRICT_HOST_KEYS, TIMEOUT, PARALLEL, MAX_NAMES);
+            List.of(CONTEXT, ENVIRONMENT, STRICT_HOST_KEYS, TIMEOUT, PARALLEL, MAX_NAMES);
 
     private static final List<String> PROGRESS_KINDS =
             List.of("auto", "tty", "plain", "json", "off");

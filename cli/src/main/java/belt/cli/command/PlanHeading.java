@@ -12,9 +12,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Prints where a deployment's variables come from, and the hostnames that it will serve.
+/// Prints the environment, where a deployment's variables come from, and the hostnames that it will serve.
 public final class PlanHeading {
     private PlanHeading() {}
+
+    /// @param name empty if there is no environment
+    public static void showEnvironment(Call call, String name) {
+        line(call, "environment", name.isEmpty() ? List.of() : List.of(name));
+    }
 
     /// For `belt compose` and `belt stack`, if they follow a cluster file.
     public static void show(Call call, Compose compose, Collection<ServiceSpec> services) {
@@ -45,6 +50,9 @@ public final class PlanHeading {
         if (!exported.isEmpty()) {
             sources.add("the shell (" + String.join(", ", exported) + ")");
         }
+        if (!variables.overriddenInShell().isEmpty()) {
+            call.out().warn("environment %s overrides the shell's %s".formatted(project.environment(), String.join(", ", variables.overriddenInShell())));
+        }
         line(call, "variables", sources);
         line(
                 call,
@@ -58,7 +66,7 @@ public final class PlanHeading {
     }
 
     /// A preview has the line on standard output, so that a saved plan keeps it for the reviewer.
-    static void line(Call call, String label, List<String> values) {
+    private static void line(Call call, String label, List<String> values) {
         if (values.isEmpty()) {
             return;
         }

@@ -26,14 +26,14 @@ public final class ProjectSelection {
 
     /// Applies the settings of the cluster file that names the selected cluster.
     public static Call apply(Call call) {
-        if (!concerns(call.spec())) {
+        if (!concerns(call.spec()) || call.io().project().isPresent()) {
             return call;
         }
         Optional<Path> usual = ClusterFiles.findAbove(start(call));
         Optional<String> cluster = call.find(Globals.CONTEXT).or(call.workspace()::active);
         Optional<FileInstance> file =
                 usual.flatMap(path -> ClusterFiles.readIfMentions(call, path, ClusterFileKeys.SETTINGS))
-                        .filter(ClusterTemplate::hasSettings)
+                        .filter(each -> each.hasSettings() && each.environments().isEmpty())
                         .map(ClusterTemplate::instance)
                         .filter(each ->
                                 cluster.isEmpty()
@@ -49,16 +49,14 @@ public final class ProjectSelection {
         List<FileInstance> files =
                 ClusterFiles.listOthers(
                                 call, usual.orElse(call.workspace().folder()).resolveSibling(""))
-                        .stream()
-                        .map(ClusterTemplate::instance)
-                        .filter(each -> each.findCluster().equals(Optional.of(cluster)))
+                        .stream().flatMap(each -> each.environments().isEmpty() ? Stream.of(each.instance()) : each.instances().stream()).filter(each -> each.isOn(cluster))
                         .toList();
         if (files.size() > 1) {
             throw new BeltException.InvalidInput(
                             CliProblem.OTHER_CLUSTER,
                             "both %s and %s have settings for cluster %s"
                                     .formatted(files.getFirst().label(), files.getLast().label(), cluster))
-                    .withDetail("keep one cluster file for each cluster");
+                    .withDetail("declare the environments of one cluster in belt.yaml");
         }
         return files.stream().findFirst();
     }

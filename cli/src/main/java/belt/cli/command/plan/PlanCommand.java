@@ -1,5 +1,6 @@
 package belt.cli.command.plan;
 
+import java.util.ArrayList;
 import belt.cli.command.Call;
 import belt.cli.command.Command;
 import belt.cli.command.CommandRunner;
@@ -48,8 +49,7 @@ final class PlanCommand implements Command {
     public int run(Call call) {
         List<String> words = call.arguments();
         // These options limit what the command changes, so they are saved with it.
-        List<String> command =
-                PlannedCommand.withOptions(
+        List<String> limited = PlannedCommand.withOptions(
                         call,
                         words.size() > 1 && words.getFirst().equals("belt")
                                 ? words.subList(1, words.size())
@@ -57,6 +57,9 @@ final class PlanCommand implements Command {
                         Globals.NODES,
                         Globals.CANARY,
                         Globals.MAX_FAIL);
+        var command = new ArrayList<String>();
+        call.find(Globals.ENVIRONMENT).ifPresent(name -> command.addAll(List.of(Globals.ENVIRONMENT.longName(), name)));
+        command.addAll(limited);
         boolean kept = call.find(save).isPresent();
         if (kept && !SecretWords.redacted(command).equals(command)) {
             throw new BeltException.InvalidInput(

@@ -1,5 +1,6 @@
 package belt.cli.command.plan;
 
+import java.util.Optional;
 import belt.cli.command.Call;
 import belt.cli.command.Globals;
 import belt.cli.command.Opt;
@@ -16,7 +17,7 @@ import java.util.List;
 public record PlannedCommand(Spec spec, Values values) {
     /// Whether the command leaves the choice of the cluster to its caller.
     boolean usesCurrentCluster() {
-        return spec.target().usesCurrentCluster() && !values.given(Globals.CONTEXT);
+        return spec.target().usesCurrentCluster() && !values.given(Globals.CONTEXT) && !values.given(Globals.ENVIRONMENT);
     }
 
     /// @throws BeltException.InvalidInput if the command's options would override those of `plan` or `apply`
@@ -24,6 +25,12 @@ public record PlannedCommand(Spec spec, Values values) {
         if (caller.given(Globals.CONTEXT)) {
             values.find(Globals.CONTEXT)
                     .ifPresent(name -> caller.requireSelected(name, "the command"));
+        }
+        Optional<String> own = values.find(Globals.ENVIRONMENT);
+        Optional<String> selected = caller.find(Globals.ENVIRONMENT);
+        if (own.isPresent() && selected.isPresent() && !own.equals(selected)) {
+            throw new BeltException.InvalidInput(CliProblem.OTHER_ENVIRONMENT, "the plan is for environment " + own.get() + ", but " + selected.get() + " is selected")
+                    .withDetail("nothing was changed");
         }
         if (values.given(Globals.PLAN) && !values.find(Globals.PLAN).orElseThrow()) {
             throw new BeltException.InvalidInput(

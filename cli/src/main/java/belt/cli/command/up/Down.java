@@ -1,5 +1,8 @@
 package belt.cli.command.up;
 
+import belt.operations.workspace.invocation.ProjectSettings;
+import belt.cli.command.PlanHeading;
+import java.util.ArrayList;
 import belt.cli.command.Call;
 import belt.cli.command.Command;
 import belt.cli.command.DeletedData;
@@ -50,6 +53,10 @@ final class Down implements Command {
     }
 
     private static int run(Call call, ClusterFile file) throws InterruptedException {
+        ProjectSettings project = file.source().project();
+        var environments = new ArrayList<>(project.neighbors().keySet());
+        environments.addFirst(project.environment());
+        PlanHeading.showEnvironment(call, String.join(", ", environments));
         Workspace workspace = call.workspace();
         if (workspace.lacks(file.name())) {
             // A credential hides the other clusters, so this one may well exist.
@@ -83,7 +90,7 @@ final class Down implements Command {
                                                 + file.name()
                                                 + " and its "
                                                 + Words.count(machines.size(), "machine")
-                                                + ", including all data?",
+                                                + ", including all data" + (environments.size() > 1 ? " of the environments " + String.join(", ", environments) : "") + "?",
                                         Risk.DATA_LOSS))
                 .checking(recheck::requireUnchanged)
                 .locking(clusterContext, FileArgument.holder(call))

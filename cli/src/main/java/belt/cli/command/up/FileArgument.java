@@ -1,5 +1,6 @@
 package belt.cli.command.up;
 
+import belt.cli.command.EnvironmentSelection;
 import belt.cli.command.ClusterFiles;
 import belt.cli.command.Call;
 import belt.cli.command.Globals;
@@ -87,7 +88,7 @@ final class FileArgument {
 
     private static ClusterFile read(Call call, Path file, int maxNames) {
         PlanInputs.addFile(file);
-        ClusterFile read = ClusterFileReader.read(ClusterFiles.read(call, file).instance(), maxNames, call.io().env());
+        ClusterFile read = ClusterFileReader.read(EnvironmentSelection.choose(call, ClusterFiles.read(call, file)), maxNames, call.io().env());
         if (read.source().templated()) {
             PlanInputs.add(read.source().rendered().data(true));
         }

@@ -37,7 +37,7 @@ final class StarterFile {
     /// @return empty if there is nothing to offer; with `--plan`, the file that would be written
     static Optional<ClusterFile> offer(Call call, StarterOptions options) {
         Path directory = call.io().path(call.arguments().isEmpty() ? "." : call.argument(0));
-        if (!Files.isDirectory(directory)
+        if (!Files.isDirectory(directory) || call.find(Globals.ENVIRONMENT).isPresent()
                 || ClusterFiles.findIn(directory).isPresent()) {
             return Optional.empty();
         }

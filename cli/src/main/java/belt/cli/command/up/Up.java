@@ -97,7 +97,8 @@ final class Up implements Command {
             UnusedOptions.reject(call, Globals.NODES, "the cluster has no nodes yet");
         }
         UnusedOptions.requireKnownHost(call);
-        List<ProviderType> needs = FileProviders.of(call, file);
+        PlanHeading.showEnvironment(call, file.source().project().environment());
+List<ProviderType> needs = FileProviders.of(call, file);
         ComposePart compose =
                 ComposePart.of(
                         call.invocation().environment(),

@@ -1,5 +1,7 @@
 package belt.operations.up;
 
+import belt.core.StackLabel;
+import belt.operations.applications.stack.merge.Reconciler;
 import belt.operations.workspace.invocation.ProjectSettings;
 import belt.client.ClusterClient;
 import belt.client.PublishedPort;
@@ -48,7 +50,10 @@ import java.util.stream.Stream;
 /// The application that a cluster's file describes in compose files beside its own services: a stack of the cluster.
 /// Where the file names none any more, what `up` made for the former ones is removed.
 public final class ComposePart {
-    private final ClusterFile file;
+    /// The label of the objects that `belt up` deployed for an environment.
+private static final String ENVIRONMENT_MARK = Reconciler.MARKS + "environment";
+
+private final ClusterFile file;
     private final Optional<StackSpec> spec;
     private final Optional<Application> application;
 private final Optional<Compose> compose;
@@ -97,6 +102,9 @@ Environment environment = operator.withProject(settings);
                                 compose,
                                 registryAuth)
                         .withRestarts(Application.Restarts.WITH_CHANGES);
+        if (!settings.environment().isEmpty()) {
+            application = application.withSpec(application.spec().withLabel(ENVIRONMENT_MARK, settings.environment()));
+        }
         refuseSharedPorts(file, application.spec());
         application.spec().requireWildcardZones(() -> file.dns().map(DnsEntry::settings));
         return new ComposePart(
@@ -258,8 +266,22 @@ return compose;
                 others);
     }
 
+    boolean hasEnvironment() {
+        return !file.source().project().environment().isEmpty();
+    }
+
+    /// Whether a service is removed if its stack is not the file's. With environments, such a stack may be that of another branch.
+    private boolean isRemovable(Map<String, String> labels) {
+        return labels.containsKey(StackSpec.UP_MARK) && !labels.containsKey(ENVIRONMENT_MARK) && !hasEnvironment();
+    }
+
+    /// Whether a service may belong to another environment on this cluster.
+    boolean isNeighbor(String service, Map<String, String> labels) {
+        return !isOurs(service, labels) && labels.containsKey(hasEnvironment() ? StackLabel.NAME : StackSpec.UP_MARK);
+    }
+
     private boolean isOurs(String service, Map<String, String> labels) {
-        return labels.containsKey(StackSpec.UP_MARK)
+        return isRemovable(labels)
                 || services().contains(service)
                 || spec.filter(stack -> stack.has(labels)).isPresent();
     }
@@ -284,7 +306,7 @@ return compose;
         }
         boolean former =
                 currentState.services().values().stream()
-                        .anyMatch(each -> each.live().labels().containsKey(StackSpec.UP_MARK));
+                        .anyMatch(each -> isRemovable(each.live().labels()));
         return spec.isPresent() || former ? compared(apis) : List.of();
     }
 
@@ -293,6 +315,7 @@ return compose;
         LiveStack live = LiveStack.of(manager);
         String name = spec.map(StackSpec::name).orElse("");
         var plans = new ArrayList<>(StackPlan.abandoned(live, name));
+        plans.removeIf(plan -> live.of(plan.stack()).services().stream().anyMatch(each -> isNeighbor(each.name(), each.labels())));
         if (spec.isPresent()) {
             if (unnamed) {
                 if (!plans.isEmpty()) {

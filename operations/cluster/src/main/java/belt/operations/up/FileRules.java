@@ -1,5 +1,8 @@
 package belt.operations.up;
 
+import belt.client.ServiceSummary;
+import java.util.HashSet;
+import java.util.Collection;
 import belt.client.PublishedPort;
 import belt.operations.access.api.Apis;
 import belt.operations.applications.deploy.PortRules;
@@ -41,6 +44,12 @@ record FileRules(
         PlannedSites plannedSites,
         Reporter out) {
 
+    /// @param ports those that each service has now, by its name
+    /// @param neighbors the services of other environments, whose ports stay open
+    record Live(Map<String, List<PublishedPort>> ports, Set<String> neighbors) {
+        static final Live NONE = new Live(Map.of(), Set.of());
+    }
+
     /// A plan with the steps for the firewalls. Rules between sites come first, since the managers may need them to
     /// agree; ports come last, when every provider has its firewall.
     List<UpStep> around(List<UpStep> steps, CurrentState currentState) throws InterruptedException {
@@ -56,9 +65,11 @@ record FileRules(
         all.addAll(steps);
         all.addAll(newSites(steps));
         if (!UpPlanner.isOutOfSight(file, currentState)) {
-            List<UpStep> ports = ports(currentState.services().isEmpty() ? Map.of() : live());
+            var own = new HashMap<>(currentState.services());
+            boolean shared = own.entrySet().removeIf(each -> compose.isNeighbor(each.getKey(), each.getValue().live().labels()));
+            List<UpStep> ports = ports(currentState.services().isEmpty() ? Live.NONE : live(shared));
             // The folder of another role does not know the rules that admins have set since.
-            if (!lacksRole() || changesPorts(compose.publicPorts(), currentState)) {
+            if (!lacksRole() || changesPorts(compose.publicPorts(), own.values())) {
                 all.addAll(ports);
             } else {
                 ports.forEach(step ->
@@ -72,12 +83,11 @@ record FileRules(
 
     /// Whether the files publish other ports than their services do now.
     static boolean changesPorts(
-            Map<String, List<PublishedPort>> wanted, CurrentState currentState) {
+            Map<String, List<PublishedPort>> wanted, Collection<CurrentState.PresentService> present) {
         return !keys(wanted.values().stream())
                 .equals(
                         keys(
-                                currentState.services().values().stream()
-                                        .map(CurrentState.PresentService::live)
+                                present.stream().map(CurrentState.PresentService::live)
                                         .filter(spec ->
                                                 wanted.containsKey(spec.name())
                                                         || spec.labels()
@@ -131,10 +141,10 @@ record FileRules(
 
     /// Opens the ports that the cluster has chosen, once the services exist.
     void openChosenPorts(String provider) throws InterruptedException {
-        openChosenPorts(provider, live());
+        openChosenPorts(provider, live(compose.hasEnvironment()));
     }
 
-    void openChosenPorts(String provider, Map<String, List<PublishedPort>> live)
+    void openChosenPorts(String provider, Live live)
             throws InterruptedException {
         RuleChange change = kept.set(provider, Purpose.PUBLISHED, wanted(provider, live));
         if (!change.isEmpty()) {
@@ -148,9 +158,11 @@ record FileRules(
             return;
         }
 
-        Map<String, List<PublishedPort>> live = live();
+        Live live = live(compose.hasEnvironment());
+        var services = new HashSet<>(live.neighbors());
+        services.addAll(compose.allServices());
         for (String provider : providers()) {
-            kept.saveFileServices(Set.copyOf(compose.allServices()));
+            kept.saveFileServices(services);
             List<FirewallRule> wanted = wanted(provider, live);
             if (!kept.isSet(provider, Purpose.PUBLISHED, wanted)
                     && kept.plan(provider, Purpose.PUBLISHED, wanted).isEmpty()) {
@@ -159,10 +171,9 @@ record FileRules(
         }
     }
 
-    /// @param live the ports that each service has now, by its name
-    List<UpStep> ports(Map<String, List<PublishedPort>> live) throws InterruptedException {
+    List<UpStep> ports(Live live) throws InterruptedException {
         var steps = new ArrayList<UpStep>();
-        List<String> unchosen = unchosen(live);
+        List<String> unchosen = unchosen(live.ports());
         for (String provider : providers()) {
             RuleChange change = kept.plan(provider, Purpose.PUBLISHED, wanted(provider, live));
             if (!change.isEmpty()) {
@@ -180,12 +191,16 @@ record FileRules(
         return PortRules.unchosen(numbered(live));
     }
 
-    private Map<String, List<PublishedPort>> live() throws InterruptedException {
-        return providers().isEmpty()
-                        || (unchosen(Map.of()).isEmpty()
-                                && providers().stream().noneMatch(portRules()::hasDeploymentRules))
-                ? Map.of()
-                : PortRules.published(apis.manager().client().services().list());
+    /// @param shared whether other environments may be deployed
+    private Live live(boolean shared) throws InterruptedException {
+        if (providers().isEmpty()
+                || (!shared && unchosen(Map.of()).isEmpty() && providers().stream().noneMatch(portRules()::hasDeploymentRules))) {
+            return Live.NONE;
+        }
+        List<ServiceSummary> services = apis.manager().client().services().list();
+        return new Live(
+                PortRules.published(services),
+                services.stream().filter(each -> compose.isNeighbor(each.name(), each.labels())).map(ServiceSummary::name).collect(Collectors.toSet()));
     }
 
     /// Also those whose machines the file does not name: the mesh answers on every node.
@@ -199,10 +214,14 @@ record FileRules(
         return providers;
     }
 
-    private List<FirewallRule> wanted(String provider, Map<String, List<PublishedPort>> live) {
-        var others = new HashMap<>(live);
+    private List<FirewallRule> wanted(String provider, Live live) {
+        var others = new HashMap<>(live.ports());
         compose.allServices().forEach(others::remove);
-        var rules = new ArrayList<>(portRules().forFile(provider, numbered(live), others));
+        var open = new LinkedHashMap<>(numbered(live.ports()));
+        for (String service : live.neighbors()) {
+            open.put(service, portRules().openedForFile(provider, others.getOrDefault(service, List.of())));
+        }
+        var rules = new ArrayList<>(portRules().forFile(provider, open, others));
         file.services().stream()
                 .map(ClusterFile.Service::wanted)
                 .filter(each -> each.exec() && each.task().networks().isEmpty())

@@ -76,12 +76,24 @@ class FileRulesTest {
     /// @return the plan's lines
     private List<String> up(String provider, String ports) throws InterruptedException {
         FileRules rules = rules(provider, ports, "");
-        List<UpStep> steps = rules.ports(Map.of());
+        List<UpStep> steps = rules.ports(FileRules.Live.NONE);
         for (UpStep step : steps) {
             rules.apply(((UpStep.SetPorts) step).change());
         }
         rules.recordExisting();
         return lines(steps);
+    }
+
+    @Test
+    void anotherEnvironmentKeepsItsOpenPortsAndGetsNoOthers() throws InterruptedException {
+        world.create(AWS, EAST, "a");
+        up(AWS, "'80:80'");
+        var other = Map.of("other_web", List.of(PublishedPort.parse("80:80"), PublishedPort.parse("5432:5432")));
+        FileRules rules = rules(AWS, "'8080:80'", "");
+
+        assertThat(lines(rules.ports(new FileRules.Live(other, other.keySet()))))
+                .containsExactly("+ firewall aws  open 8080/tcp to everybody");
+        assertThat(lines(rules.ports(new FileRules.Live(other, Set.of()))).toString()).contains("close 80/tcp");
     }
 
     @Test
@@ -175,7 +187,7 @@ class FileRulesTest {
                 .contains(
                         "warning: port 22/tcp of demo_app stays closed at aws: the nodes use it themselves");
         world.create(AWS, EAST, "a");
-        var live = Map.of("demo_app", List.of(new PublishedPort(30_000, 80, "tcp", false)));
+        var live = new FileRules.Live(Map.of("demo_app", List.of(new PublishedPort(30_000, 80, "tcp", false))), Set.of());
         rules.openChosenPorts(AWS, live);
         assertThat(world.ec2Rules(EAST))
                 .filteredOn(rule -> rule.endsWith("::/0"))
@@ -342,7 +354,7 @@ class FileRulesTest {
         assertThat(world.ec2Rules(EAST))
                 .filteredOn(rule -> !before.contains(rule))
                 .containsExactlyInAnyOrder("tcp 8080 from 0.0.0.0/0", "tcp 8080 from ::/0");
-        assertThat(rules(AWS, "'80:80'", "").ports(deployed)).isEmpty();
+        assertThat(rules(AWS, "'80:80'", "").ports(new FileRules.Live(deployed, Set.of()))).isEmpty();
         deploy(true, false, "8080:80");
         assertThat(world.said).isEmpty();
 
@@ -376,7 +388,7 @@ class FileRulesTest {
     void aDamagedRecordIsNamed() throws InterruptedException {
         world.context.cluster().write("firewall.json", "{");
         FileRules rules = rules(AWS, "'80:80'", "");
-        assertThatThrownBy(() -> rules.ports(Map.of()))
+        assertThatThrownBy(() -> rules.ports(FileRules.Live.NONE))
                 .isInstanceOf(BeltException.class)
                 .hasMessageContaining("firewall.json cannot be read");
     }
@@ -400,14 +412,7 @@ class FileRulesTest {
     void onlyAnEditOfThePortsNeedsAnAdmin() {
         PublishedPort port = PublishedPort.parse("8080:80");
         ServiceSpec web = ServiceSpec.ofImage("web", "hello").withPorts(List.of(port.config()));
-        var state =
-                new CurrentState(
-                        Map.of(),
-                        Set.of(),
-                        List.of(),
-                        List.of(),
-                        Map.of(),
-                        Map.of("web", new CurrentState.PresentService("1", web, 1, 1)));
+        var state = List.of(new CurrentState.PresentService("1", web, 1, 1));
 
         assertThat(FileRules.changesPorts(Map.of("web", List.of(port)), state)).isFalse();
         assertThat(FileRules.changesPorts(Map.of("web", List.of()), state)).isTrue();

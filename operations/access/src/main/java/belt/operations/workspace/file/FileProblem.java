@@ -11,7 +11,8 @@ public enum FileProblem implements ProblemCode {
     AMBIGUOUS_DOLLAR(
             "file.ambiguous-dollar",
             "Add the key variables to the cluster file, and double each literal dollar sign"),
-    CANNOT_RUN("file.cannot-run", "Correct the service at the location shown in the message");
+    ENVIRONMENT("file.mixed-environments", "Separate the environments as the message describes"),
+CANNOT_RUN("file.cannot-run", "Correct the service at the location shown in the message");
 
     private final String id;
     private final String fix;

@@ -1,5 +1,6 @@
 package belt.operations.workspace.invocation;
 
+import java.util.Map;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -16,9 +17,15 @@ public interface DeclaredVariables {
     /// The files that define the variables, in the order of their precedence.
     List<Path> sources();
 
-    /// All files that the cluster file lists under `env_file`. They must not get into images.
+    /// Its files under `env_file`. They must not get into images.
     List<Path> files();
 
     /// The variables that the shell has supplied so far.
     Set<String> takenFromShell();
+
+    /// The variables whose value in the shell the environment has replaced so far.
+    List<String> overriddenInShell();
+
+    /// The files that only other environments read, each with the name of one.
+    Map<Path, String> foreignFiles();
 }

@@ -1,5 +1,8 @@
 package belt.operations.workspace.invocation;
 
+import belt.operations.workspace.file.FileProblem;
+import belt.core.BeltException;
+import java.util.Collection;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -8,18 +11,34 @@ import java.util.Optional;
 
 /// What a cluster file says about its Compose project. Every command that reads the project follows it.
 ///
+/// @param environment empty if the file has no environments
+/// @param neighbors the project names of the other environments on the same cluster, by environment
 /// @param name empty if the Compose files or their directory name the project
 /// @param directory empty if the cluster file has no key `project`
 /// @param files the Compose files; empty for the default ones
 public record ProjectSettings(
-        String name, Optional<Path> directory, List<Path> files, DeclaredVariables variables) {
+        String environment, Map<String, String> neighbors, String name, Optional<Path> directory, List<Path> files, DeclaredVariables variables) {
     public ProjectSettings {
         files = List.copyOf(files);
     }
 
     /// The same variables for another project.
     public ProjectSettings withoutProject() {
-        return new ProjectSettings("", Optional.empty(), List.of(), variables);
+        return new ProjectSettings(environment, neighbors, "", Optional.empty(), List.of(), variables);
+    }
+
+    /// @param read the files from which a Compose project takes variables
+    /// @throws BeltException.InvalidInput if one of them belongs to another environment
+    public void requireOwnFiles(Collection<Path> read) {
+        Map<Path, String> foreign = variables.foreignFiles();
+        for (Path file : read) {
+            String owner = foreign.get(file.normalize());
+            if (owner != null) {
+                throw new BeltException.InvalidInput(FileProblem.ENVIRONMENT,
+                        "%s has the variables of environment %s, but the Compose files of %s read it".formatted(file, owner, environment))
+                        .withDetail("name the file with a variable, as in env_file: ${BELT_ENVIRONMENT}.env");
+            }
+        }
     }
 
     /// Expresses the settings in Compose's own variables, which replace those of the shell.

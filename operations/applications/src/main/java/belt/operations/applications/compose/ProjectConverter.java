@@ -99,9 +99,10 @@ public final class ProjectConverter {
 
     private static PrivateFiles privateFiles(Compose compose, Environment environment) {
         return new PrivateFiles(
-                compose.section("secrets").values().stream()
+                Stream.concat(compose.section("secrets").values().stream()
                         .filter(secret -> secret.has("file"))
-                        .map(secret -> Path.of(secret.text("file")))
+                        .map(secret -> Path.of(secret.text("file"))),
+                        environment.project().stream().flatMap(project -> project.variables().foreignFiles().keySet().stream()))
                         .toList(),
                 Stream.of(compose.section("services"), compose.inactive())
                         .flatMap(services -> services.values().stream())

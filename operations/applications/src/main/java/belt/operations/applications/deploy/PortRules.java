@@ -82,6 +82,12 @@ public record PortRules(KeptRules kept, Reporter out) {
                 openedByDeployment(provider, ranges(others.values()).toList()).stream());
     }
 
+    /// Those of the ports that `belt up` has opened.
+    public List<PublishedPort> openedForFile(String provider, List<PublishedPort> ports) {
+        List<PortRange> open = recorded(provider, false);
+        return ports.stream().filter(port -> PortRange.find(port.key()).filter(range -> covers(open, range)).isPresent()).toList();
+    }
+
     /// The rules after a deployment without the cluster file.
     ///
     /// @param used the ports that keep their rules

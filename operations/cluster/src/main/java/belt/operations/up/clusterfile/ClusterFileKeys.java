@@ -17,16 +17,17 @@ import belt.operations.workspace.file.ValueType.Section;
 public final class ClusterFileKeys {
     public static final String DEFAULT_PROVIDER = "local";
 
-    static final String VARIABLES = "variables";
+    public static final String ENVIRONMENTS = "environments";
+static final String VARIABLES = "variables";
     static final String ENV_FILE = "env_file";
     static final String PROJECT_NAME = "project_name";
     static final String COMPOSE_FILES = "compose_files";
 
     /// The keys that define variables.
-    static final List<String> SOURCES = List.of(VARIABLES, ENV_FILE);
+    static final List<String> SOURCES = List.of(VARIABLES, ENV_FILE, ENVIRONMENTS);
 
     /// The keys that other commands than `belt up` follow too.
-    public static final List<String> SETTINGS = List.of(VARIABLES, ENV_FILE, PROJECT_NAME, COMPOSE_FILES);
+    public static final List<String> SETTINGS = List.of(VARIABLES, ENV_FILE, PROJECT_NAME, COMPOSE_FILES, ENVIRONMENTS);
 
     /// The keys that tell those commands which cluster and project the settings belong to.
     static final List<String> TARGET = List.of("cluster", "project", "stack", "compose");
@@ -246,6 +247,7 @@ public final class ClusterFileKeys {
 Key.optional(COMPOSE_FILES, STRINGS, "The project's Compose files, instead of the default ones; implies `project: .`"),
 Key.optional(VARIABLES, new MapOf(Basic.ANY), "[Variables](templates.md#variables) for this file and the Compose files"),
 Key.optional(ENV_FILE, STRINGS, "Files to read [variables](templates.md#variables) from, instead of `.env`"),
+Key.optional(ENVIRONMENTS, new MapOf(Basic.ANY), "[Environments](templates.md#environments), by name; each can have any of the other keys"),
 Key.optional( EngineKeys.KEY, ENGINE,
                             "[Docker Engine options](belt-yaml.md#docker-engine-options) for all machines"),
                     Key.optional(
@@ -271,5 +273,14 @@ Key.optional( EngineKeys.KEY, ENGINE,
                                     "Subnet size; with 24, large clusters get larger subnets; cannot be changed later")
                             .withDefault(PoolRequest.DEFAULT_MASK));
 
+    /// An entry under `environments`.
+    public static final Section ENVIRONMENT =
+            new Section(ROOT.keys().stream().filter(key -> !key.name().equals(ENVIRONMENTS)).map(key -> Key.optional(key.name(), key.type(), key.description())).toList());
+
     private ClusterFileKeys() {}
+
+    /// Whether a top-level key applies to the whole cluster, and so to every environment on it.
+    static boolean describesCluster(String key) {
+        return !SETTINGS.contains(key) && !TARGET.contains(key);
+    }
 }

@@ -48,12 +48,7 @@ public final class ClusterFileReader {
                 return plain.get();
             }
         }
-        RenderedFile rendered = instance.render();
-        return convert(
-                instance.label(),
-                new ClusterFile.Source(instance.settings(), instance::findCredential, rendered, true),
-                maxNames,
-                environment);
+        return convert(instance.label(), instance.render(), maxNames, environment);
     }
 
     /// A file that is valid without interpolation may have been written for belt 0.4.0, and must not change its meaning.

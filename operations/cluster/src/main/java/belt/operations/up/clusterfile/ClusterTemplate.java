@@ -1,5 +1,7 @@
 package belt.operations.up.clusterfile;
 
+import belt.core.yaml.YamlProblem;
+import java.util.Map;
 import belt.core.yaml.YamlExpansion;
 import belt.core.yaml.YamlNode;
 import belt.core.yaml.YamlNode.Mapping;
@@ -17,7 +19,9 @@ public final class ClusterTemplate {
     public static final List<String> NAMES =
             List.of("belt.yaml", "belt.yml", "belt.yaml.peb", "belt.yml.peb");
 
-    private final String label;
+    private static final List<String> HEADER = Stream.concat(ClusterFileKeys.SETTINGS.stream(), ClusterFileKeys.TARGET.stream()).toList();
+
+private final String label;
     private final String text;
     private final Function<String, Optional<String>> shell;
 
@@ -25,6 +29,7 @@ public final class ClusterTemplate {
     private final YamlNode written;
 
     private final YamlNode merged;
+private final Map<String, YamlNode> environments;
 
     /// @param label the file's path
     /// @param shell looks up the operator's variables
@@ -34,6 +39,23 @@ public final class ClusterTemplate {
         this.shell = shell;
         this.written = isPebble() ? header() : YamlNode.read(label, text);
         this.merged = merge(written);
+        this.environments = find(ClusterFileKeys.ENVIRONMENTS).map(ClusterTemplate::readEnvironments).orElse(Map.of());
+    }
+
+    private static Map<String, YamlNode> readEnvironments(YamlNode node) {
+        Map<String, YamlNode> entries = node.entries(List.of());
+        if (entries.isEmpty()) {
+            throw node.bad(YamlProblem.BAD_VALUE, "environments is empty");
+        }
+        entries.forEach((name, entry) -> {
+            if (!name.matches(ClusterFileReader.NAME)) {
+                throw entry.bad(YamlProblem.BAD_VALUE, "invalid environment name '" + name + "': use letters, digits, - and _");
+            }
+            if (!entry.isNull()) {
+                ClusterFileKeys.ENVIRONMENT.entries(entry);
+            }
+        });
+        return entries;
     }
 
     public static ClusterTemplate read(Path file, Function<String, Optional<String>> shell) {
@@ -41,17 +63,12 @@ public final class ClusterTemplate {
     }
 
     private YamlNode header() {
-        return TemplateHeader.read(
-                label,
-                text,
-                Stream.concat(ClusterFileKeys.SETTINGS.stream(), ClusterFileKeys.TARGET.stream())
-                        .toList(),
-                plainKeys());
+        return TemplateHeader.read(label, text, HEADER, plainKeys());
     }
 
     /// The keys that Pebble must not generate.
     private List<String> plainKeys() {
-        return ClusterFileKeys.SETTINGS;
+        return ("\n" + text).contains("\n" + ClusterFileKeys.ENVIRONMENTS + ":") ? HEADER : ClusterFileKeys.SETTINGS;
     }
 
     private static YamlNode merge(YamlNode root) {
@@ -62,8 +79,27 @@ public final class ClusterTemplate {
         return label;
     }
 
+    /// The names of its environments, in the file's order.
+    public List<String> environments() {
+        return List.copyOf(environments.keySet());
+    }
+
+    Optional<YamlNode> findEnvironment(String name) {
+        return Optional.ofNullable(environments.get(name));
+    }
+
+    /// The file without any environment.
     public FileInstance instance() {
-        return new FileInstance(this, shell);
+        return instance("");
+    }
+
+    public FileInstance instance(String environment) {
+        return new FileInstance(this, environment, shell);
+    }
+
+    /// One for each environment.
+    public List<FileInstance> instances() {
+        return environments.keySet().stream().map(this::instance).toList();
     }
 
     /// Whether it has a key that `belt compose` must follow.

@@ -1,5 +1,6 @@
 package belt.operations.up.clusterfile;
 
+import belt.core.BeltException;
 import belt.core.yaml.YamlNode;
 import belt.core.yaml.YamlNode.Mapping;
 import belt.core.yaml.YamlNode.Pair;
@@ -13,64 +14,116 @@ import belt.operations.workspace.invocation.ProjectSettings;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
-/// A cluster file together with its variables.
+/// A cluster file together with its variables, for one of its environments if it has any. Files are read only when a variable is needed.
 public final class FileInstance {
+    /// Holds the name of the environment.
+    private static final String NAME_VARIABLE = "BELT_ENVIRONMENT";
+
     private final ClusterTemplate template;
+    private final String environment;
     private final Function<String, Optional<String>> shell;
     private final Set<String> fromShell = new ConcurrentSkipListSet<>();
+    private final Set<String> overridden = new ConcurrentSkipListSet<>();
     private final Set<Path> dotEnvRead = new ConcurrentSkipListSet<>();
-    private final List<Path> files;
+    private final Layer ownName;
+    private final Layer ownInline;
+    private final Layer ownFiles;
 
-    /// For the cluster file itself.
+    /// What all environments have: the shell, and the variables at the top of the file.
+    private final List<Layer> common;
+
     private final FileVariables variables;
 
     /// Without the `.env` beside the cluster file, since the project reads its own.
     private final FileVariables declared;
 
-    FileInstance(ClusterTemplate template, Function<String, Optional<String>> shell) {
+    /// Without files, which may be missing for the other environments.
+    private final FileVariables fileless;
+
+    /// @param environment empty for a file without environments
+    FileInstance(
+            ClusterTemplate template, String environment, Function<String, Optional<String>> shell) {
         this.template = template;
+        this.environment = environment;
         this.shell = shell;
-        Layer exported = (name, _) -> findInShell(name).map(value -> value);
-        this.files =
-                paths(template.find(ClusterFileKeys.ENV_FILE), new FileVariables(List.of(exported)));
-        var layers = new ArrayList<Layer>();
-        layers.add(exported);
-        layers.add(FileVariables.inline(entries(template.find(ClusterFileKeys.VARIABLES))));
-        layers.add(
-                FileVariables.files(
-                        files,
-                        () -> Interpolation.readFiles(files, this::findInShell, _ -> Optional.empty(), true)));
-        this.declared = new FileVariables(layers);
-        if (!replacesDotEnv()) {
-            layers.add(FileVariables.files(List.of(), this::readDotEnv));
-        }
-        this.variables = new FileVariables(layers);
+        this.ownName =
+                (name, _) ->
+                        name.equals(NAME_VARIABLE) && !environment.isEmpty()
+                                ? Optional.of(environment)
+                                : Optional.empty();
+        this.ownInline = overriding(FileVariables.inline(entries(own(ClusterFileKeys.VARIABLES))));
+        Layer exported = (name, _) -> findExported(name).map(value -> value);
+        Layer inline = FileVariables.inline(entries(template.find(ClusterFileKeys.VARIABLES)));
+        this.fileless = new FileVariables(List.of(ownName, ownInline, exported, inline));
+        this.ownFiles = overriding(FileVariables.files(this::ownPaths, this::readOwnFiles));
+        Layer files = FileVariables.files(this::commonPaths, this::readCommonFiles);
+        this.declared =
+                new FileVariables(List.of(ownName, ownInline, ownFiles, exported, inline, files));
+        this.common =
+                List.of(exported, inline, files, FileVariables.files(List::of, this::readDotEnv));
+        this.variables = over(ownName, ownInline, ownFiles);
     }
 
-    private Optional<String> findInShell(String name) {
+    private FileVariables over(Layer... first) {
+        return new FileVariables(Stream.concat(Stream.of(first), common.stream()).toList());
+    }
+
+    /// A shell may still have the values of another environment, so they lose.
+    private Layer overriding(Layer layer) {
+        return (name, all) -> {
+            Optional<Object> value = layer.find(name, all);
+            if (value.isPresent() && shell.apply(name).filter(other -> !other.equals(value.get())).isPresent()) {
+                overridden.add(name);
+            }
+            return value;
+        };
+    }
+
+    /// Looks a variable up in the shell alone, as a file that is not a template does.
+    Optional<String> findExported(String name) {
         Optional<String> value = shell.apply(name);
         value.ifPresent(_ -> fromShell.add(name));
         return value;
     }
 
+    private List<Path> ownPaths() {
+        return paths(own(ClusterFileKeys.ENV_FILE), fileless);
+    }
+
+    private List<Path> commonPaths() {
+        return paths(template.find(ClusterFileKeys.ENV_FILE), fileless);
+    }
+
+    private Map<String, String> readOwnFiles() {
+        return Interpolation.readFiles(ownPaths(), _ -> Optional.empty(), fileless::findText, true);
+    }
+
+    private Map<String, String> readCommonFiles() {
+        return Interpolation.readFiles(commonPaths(), this::findExported, _ -> Optional.empty(), true);
+    }
+
     private Map<String, String> readDotEnv() {
         Path file = resolve(".env");
-        if (!Files.isRegularFile(file)) {
+        if (replacesDotEnv() || !Files.isRegularFile(file)) {
             return Map.of();
         }
         dotEnvRead.add(file);
-        return Interpolation.readFiles(List.of(file), this::findInShell, _ -> Optional.empty(), false);
+        return Interpolation.readFiles(List.of(file), this::findExported, _ -> Optional.empty(), false);
     }
 
     private boolean replacesDotEnv() {
-        return template.find(ClusterFileKeys.ENV_FILE).isPresent();
+        return !environment.isEmpty() || template.find(ClusterFileKeys.ENV_FILE).isPresent();
     }
 
     private static Map<String, YamlNode> entries(Optional<YamlNode> variables) {
@@ -108,63 +161,146 @@ public final class FileInstance {
         return template.label();
     }
 
+    /// Empty for a file without environments.
+    public String environment() {
+        return environment;
+    }
+
     ClusterTemplate template() {
         return template;
     }
 
+    /// The environment's entry in the file.
+    YamlNode entry() {
+        return template.findEnvironment(environment).orElseGet(template::written);
+    }
+
+    private Optional<YamlNode> own(String key) {
+        return template.findEnvironment(environment).flatMap(entry -> ClusterTemplate.find(entry, key));
+    }
+
+    /// A key of the environment, or else of the file, before interpolation.
+    Optional<YamlNode> key(String key) {
+        return own(key).or(() -> template.find(key));
+    }
+
+    Optional<YamlNode> findOwnVariable(String name) {
+        return Optional.ofNullable(entries(own(ClusterFileKeys.VARIABLES)).get(name));
+    }
+
+    /// For the names of the cluster and the project.
+    private FileVariables naming() {
+        return environment.isEmpty() ? variables : fileless;
+    }
+
     /// The cluster's name; empty if the key is missing or Pebble generates it.
     public Optional<String> findCluster() {
-        return template.find("cluster")
-                .map(node -> fill(node, "", variables).read(ClusterFileReader::name));
+        return key("cluster").map(node -> fill(node, "", naming()).read(ClusterFileReader::name));
+    }
+
+    public String requireCluster() {
+        return findCluster()
+                .orElseThrow(() -> entry().bad(YamlProblem.MISSING_KEY, "the key cluster is missing"));
+    }
+
+    /// Whether it is known to use a cluster. The name of one that is not selected may depend on a variable that is unset.
+    public boolean isOn(String cluster) {
+        return findResolved(this::findCluster).equals(Optional.of(cluster));
+    }
+
+    private Optional<String> projectName() {
+        return key(ClusterFileKeys.PROJECT_NAME)
+                .map(node -> fill(node, "", naming()).read(ProjectReader::requireName));
+    }
+
+    /// Empty also if it depends on a variable that is unset.
+    public Optional<String> findProjectName() {
+        return findResolved(this::projectName);
+    }
+
+    private static <T> Optional<T> findResolved(Supplier<Optional<T>> value) {
+        try {
+            return value.get();
+        } catch (BeltException.InvalidInput _) {
+            return Optional.empty();
+        }
+    }
+
+    private ClusterSharing sharing() {
+        String cluster = environment.isEmpty() ? "" : requireCluster();
+        var sharing =
+                new ClusterSharing(
+                        cluster,
+                        template.instances().stream().filter(each -> each.isOn(cluster)).toList());
+        sharing.check();
+        return sharing;
     }
 
     /// For a file that is not a template.
     ProjectSettings plainSettings() {
-        return new ProjectSettings("", Optional.empty(), List.of(), new Declared());
+        return new ProjectSettings("", Map.of(), "", Optional.empty(), List.of(), new Declared());
+    }
+
+    /// The other environments on its cluster, each with its project name, which is empty if it is not known.
+    public Map<String, String> neighbors() {
+        var neighbors = new LinkedHashMap<String, String>();
+        sharing().members().forEach(each -> neighbors.put(each.environment, each.findProjectName().orElse("")));
+        neighbors.remove(environment);
+        return neighbors;
     }
 
     public ProjectSettings settings() {
-        List<Path> composeFiles = paths(template.find(ClusterFileKeys.COMPOSE_FILES), variables);
+        List<Path> composeFiles = paths(key(ClusterFileKeys.COMPOSE_FILES), variables);
         return new ProjectSettings(
-                template.find(ClusterFileKeys.PROJECT_NAME)
-                        .map(node -> fill(node, "", variables).read(ProjectReader::requireName))
-                        .orElse(""),
-                paths(template.find("project"), variables).stream()
+                environment,
+                neighbors(),
+                projectName().orElse(""),
+                paths(key("project"), variables).stream()
                         .findFirst()
                         .or(() -> composeFiles.stream().findFirst().map(_ -> resolve("."))),
                 composeFiles.isEmpty()
-                        ? paths(template.find("stack").or(() -> template.find("compose")), variables)
+                        ? paths(key("stack").or(() -> key("compose")), variables)
                         : composeFiles,
                 new Declared());
     }
 
-    /// Looks up the credentials under `dns` and `alerts`.
-    Optional<String> findCredential(String name) {
-        return variables.findText(name);
-    }
-
-    /// The same for a file that is not a template, which never reads `.env`.
-    Optional<String> findExported(String name) {
-        return findInShell(name);
-    }
-
-    /// What the file means: a document without variables.
-    RenderedFile render() {
-        files.stream().filter(Files::notExists).forEach(OperatorFile::text);
-        YamlNode root = template.render(variables);
-        if (!(root instanceof Mapping top)) {
-            return new RenderedFile(root, Set.of());
+    /// What the file means: a document without variables and environments.
+    ClusterFile.Source render() {
+        Stream.concat(ownPaths().stream(), commonPaths().stream())
+                .filter(Files::notExists)
+                .forEach(OperatorFile::text);
+        ClusterSharing sharing = sharing();
+        FileVariables forCluster =
+                sharing.isShared()
+                        ? over(sharing.commonVariables(ownInline, List.of(ownName, ownFiles)))
+                        : variables;
+        if (sharing.isShared()) {
+            // The choice of the common files must not depend on the environment either.
+            paths(template.find(ClusterFileKeys.ENV_FILE), forCluster);
         }
-        
-        List<Pair> pairs =
-                top.pairs().stream()
-                        .filter(pair -> !ClusterFileKeys.SOURCES.contains(pair.name()))
-                        .map(pair ->
-                                new Pair(
-                                        pair.key(),
-                                        fill(pair.value(), "." + pair.name(), variables)))
-                        .toList();
-        return new RenderedFile(new Mapping(top.place(), top.key(), pairs), variables.secrets());
+        YamlNode root = template.render(forCluster);
+        if (root instanceof Mapping top) {
+            root = new Mapping(top.place(), top.key(), resolved(top, forCluster));
+        }
+        return new ClusterFile.Source(
+                settings(), forCluster::findText, new RenderedFile(root, forCluster.secrets()), true);
+    }
+
+    /// A key of the environment replaces the same key from the top.
+    private List<Pair> resolved(Mapping top, FileVariables forCluster) {
+        List<Pair> own = entry() instanceof Mapping mapping && !environment.isEmpty() ? mapping.pairs() : List.of();
+        return Stream.concat(
+                        top.pairs().stream().filter(pair -> own(pair.name()).isEmpty()), own.stream())
+                .filter(pair -> !ClusterFileKeys.SOURCES.contains(pair.name()) && !pair.name().startsWith("x-"))
+                .map(pair -> {
+                    FileVariables values =
+                            switch (pair.name()) {
+                                case "cluster", ClusterFileKeys.PROJECT_NAME -> naming();
+                                default -> ClusterFileKeys.describesCluster(pair.name()) ? forCluster : variables;
+                            };
+                    return new Pair(pair.key(), fill(pair.value(), "." + pair.name(), values));
+                })
+                .toList();
     }
 
     private final class Declared implements DeclaredVariables {
@@ -183,23 +319,48 @@ public final class FileInstance {
 
         @Override
         public List<Path> sources() {
+            Path self = Path.of(template.label()).toAbsolutePath();
             var sources = new ArrayList<Path>();
-            if (!entries(template.find(ClusterFileKeys.VARIABLES)).isEmpty()) {
-                sources.add(Path.of(template.label()).toAbsolutePath());
+            if (!entries(own(ClusterFileKeys.VARIABLES)).isEmpty()) {
+                sources.add(self);
             }
-            sources.addAll(files.reversed());
+            sources.addAll(ownPaths().reversed());
+            if (!entries(template.find(ClusterFileKeys.VARIABLES)).isEmpty()) {
+                sources.add(self);
+            }
+            sources.addAll(commonPaths().reversed());
             sources.addAll(dotEnvRead);
             return sources;
         }
 
         @Override
         public List<Path> files() {
-            return files;
+            return allPaths();
+        }
+
+        @Override
+        public Map<Path, String> foreignFiles() {
+            var foreign = new HashMap<Path, String>();
+            for (FileInstance other : template.instances()) {
+                findResolved(() -> Optional.of(other.allPaths()))
+                        .ifPresent(files -> files.forEach(file -> foreign.put(file, other.environment)));
+            }
+            allPaths().forEach(foreign::remove);
+            return foreign;
         }
 
         @Override
         public Set<String> takenFromShell() {
             return fromShell;
         }
+
+        @Override
+        public List<String> overriddenInShell() {
+            return overridden.stream().filter(name -> !fromShell.contains(name)).toList();
+        }
+    }
+
+    private List<Path> allPaths() {
+        return Stream.concat(ownPaths().stream(), commonPaths().stream()).toList();
     }
 }

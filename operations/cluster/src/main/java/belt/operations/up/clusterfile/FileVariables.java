@@ -1,5 +1,6 @@
 package belt.operations.up.clusterfile;
 
+import java.util.LinkedHashMap;
 import belt.core.BeltException;
 import belt.core.yaml.YamlNode;
 import belt.core.yaml.YamlProblem;
@@ -50,14 +51,14 @@ final class FileVariables {
     }
 
     /// @param reader is called once, when a variable is first needed
-    static Layer files(List<Path> files, Supplier<Map<String, String>> reader) {
+    static Layer files(Supplier<List<Path>> files, Supplier<Map<String, String>> reader) {
         return new Layer() {
             private @Nullable Map<String, String> read;
 
             @Override
             public synchronized Optional<Object> find(String name, FileVariables all) {
                 // Commands such as compose logs look up only these, and must work in a new clone.
-                if (name.startsWith("COMPOSE_") && !files.stream().allMatch(Files::exists)) {
+                if (name.startsWith("COMPOSE_") && !files.get().stream().allMatch(Files::exists)) {
                     return Optional.empty();
                 }
                 if (read == null) {
@@ -109,7 +110,7 @@ final class FileVariables {
         return switch (value) {
             case List<?> list -> new ArrayList<>(list.stream().map(FileVariables::typed).toList());
             case Map<?, ?> map -> {
-                var members = new java.util.LinkedHashMap<Object, Object>();
+                var members = new LinkedHashMap<Object, Object>();
                 map.forEach((key, member) -> members.put(key, typed(member)));
                 yield members;
             }

@@ -1,5 +1,6 @@
 package belt.operations.up.clusterfile;
 
+import java.util.Objects;
 import belt.core.yaml.YamlNode;
 import belt.core.yaml.YamlNode.Mapping;
 import belt.core.yaml.YamlNode.Pair;
@@ -61,7 +62,7 @@ final class YamlTrees {
     static boolean areEqual(@Nullable YamlNode first, @Nullable YamlNode second) {
         return first == null || second == null
                 ? first == null && second == null
-                : java.util.Objects.equals(data(first, Scalar::text), data(second, Scalar::text));
+                : Objects.equals(data(first, Scalar::text), data(second, Scalar::text));
     }
 
     /// A `Long` or `Boolean` if that prints as the same text, and otherwise the text.

@@ -1,5 +1,8 @@
 package belt.operations.up.schema;
 
+import java.util.List;
+import java.util.Objects;
+import java.util.LinkedHashMap;
 import belt.core.json.Json;
 import belt.operations.applications.compose.ExtensionKeys;
 import belt.operations.up.clusterfile.ClusterFileKeys;
@@ -19,8 +22,19 @@ public final class EditorSchemas {
                                 .toList());
         return document(
                 "belt.yaml",
-                Syntax.CLUSTER_FILE.schema(ClusterFileKeys.ROOT).with("allOf", providers.rules()),
+                root().with("allOf", providers.rules()),
                 providers.definitions());
+    }
+
+    /// The required keys may be in the environments instead.
+    private static Schema root() {
+        var members = new LinkedHashMap<>(Syntax.CLUSTER_FILE.schema(ClusterFileKeys.ROOT).members());
+        Schema required = Schema.of("required", Objects.requireNonNull(members.remove("required")));
+        Schema environment = Syntax.CLUSTER_FILE.schema(ClusterFileKeys.ENVIRONMENT).with("type", List.of("object", "null"));
+        return new Schema(members)
+                .with("if", ProviderRules.HAS_ENVIRONMENTS)
+                .with("then", Schema.property(ClusterFileKeys.ENVIRONMENTS, Schema.of("additionalProperties", environment)))
+                .with("else", required);
     }
 
     /// Checks only `x-belt`, so an editor can combine it with the schema of the Compose specification.

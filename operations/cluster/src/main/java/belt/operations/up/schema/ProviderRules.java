@@ -11,7 +11,9 @@ import java.util.stream.Stream;
 
 /// Selects the keys under a machine's `options` by its provider. The options of any other provider, such as a program, are not checked.
 record ProviderRules(List<ProviderType> providers) {
-    Schema definitions() {
+    static final Schema HAS_ENVIRONMENTS = Schema.of("required", List.of(ClusterFileKeys.ENVIRONMENTS));
+
+Schema definitions() {
         Schema all = Schema.EMPTY;
         for (ProviderType provider : providers) {
             all =
@@ -46,8 +48,7 @@ record ProviderRules(List<ProviderType> providers) {
                     Schema.of(
                                     "if",
                                     names.contains(ClusterFileKeys.DEFAULT_PROVIDER)
-                                            ? namedOrOmitted
-                                            : named)
+                                            ? namedOrOmitted.with("not", HAS_ENVIRONMENTS) : named)
                             .with(
                                     "then",
                                     eachMachine(

@@ -1,0 +1,172 @@
+package belt.cli;
+
+import static belt.cli.HostedCluster.words;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import belt.cli.CommandLines.Kind;
+import belt.cli.CommandLines.Row;
+import belt.cli.command.Spec;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// How commands select an environment. No cluster exists; {@link TeamEnvironmentsTest} deploys.
+class EnvironmentsTest {
+    private static final String FILE =
+            """
+            cluster: shop-${BELT_ENVIRONMENT}
+            provider: fake
+            machines: [{name: "node[1:${NODES:-1}]", role: manager}]
+            project: .
+            environments:
+              staging: {env_file: staging.env, variables: {TAG: "${TAG:-latest}"}}
+              production: {env_file: .env, variables: {NODES: 3}}
+            """;
+    private static final String SHARED =
+            FILE.replace("shop-${BELT_ENVIRONMENT}", "shop\nproject_name: shop-${BELT_ENVIRONMENT}")
+                    .replace(", variables: {NODES: 3}", "");
+
+    @TempDir private Path folder;
+    private BeltRun run;
+
+    @BeforeEach
+    void writeProject() throws IOException {
+        run = new BeltRun(folder);
+        write("belt.yaml", FILE);
+        write("compose.yaml", """
+                name: shop
+                include: [jobs.yaml]
+                services:
+                  web: {image: "hello:${TAG:-1}", x-belt: {routes: ["${DOMAIN}"]}}
+                """);
+        write("jobs.yaml", "services: {job: {image: hello, environment: {KEY: '${KEY:-none}'}}}");
+        write(".env", "DOMAIN=production.test\nKEY=production\n");
+        write("staging.env", "DOMAIN=staging.test\n");
+    }
+
+    private void write(String name, String text) throws IOException {
+        Files.writeString(folder.resolve(name), text);
+    }
+
+    private void belt(int exit, String line) {
+        run.belt(exit, words(line));
+    }
+
+    @Test
+    void aPlanNamesTheEnvironmentItsVariablesAndItsHostnames() {
+        run.env.put("TAG", "7");
+        run.env.put("DOMAIN", "production.test");
+        belt(0, "-e staging up --plan");
+
+        assertThat(run.out)
+                .startsWith("""
+                        environment: staging
+                        variables: belt.yaml, staging.env, the shell (TAG)
+                        hostnames: staging.test
+                        """)
+                .contains("shop-staging", "hello:7")
+                .doesNotContain("production", "node3");
+        assertThat(run.err).contains("overrides the shell's DOMAIN");
+        belt(0, "-c shop-production up --plan");
+        assertThat(run.out).contains("environment: production", "node3");
+    }
+
+    @Test
+    void composeAndStackGetOnlyTheSelectedValues() throws IOException {
+        run.env.put("COMPOSE_ENV_FILES", ".env");
+        for (String line : List.of("-e staging compose config", "compose -e staging config", "stack config -e staging")) {
+            belt(0, line);
+            assertThat(run.out).contains("staging.test").doesNotContain("production");
+        }
+        belt(2, "-e staging compose --env-file .env config");
+        write("jobs.yaml", "services: {job: {image: hello, env_file: .env}}");
+        belt(0, "-e production compose config");
+        belt(2, "-e staging compose config");
+        assertThat(run.err).contains(".env has the variables of environment production");
+    }
+
+    @Test
+    void aSeparateClusterFileHasItsOwnVariablesForComposeToo() throws IOException {
+        write("belt.yaml", "cluster: production\nmachines: [{name: a, role: manager}]\nproject: .\n");
+        write("staging.yaml", "cluster: staging\nmachines: [{name: a, role: manager}]\nproject: .\nenv_file: staging.env");
+        belt(0, "-c staging compose config");
+        assertThat(run.out).contains("staging.test").doesNotContain("production");
+        belt(0, "-c production compose config");
+        assertThat(run.out).contains("production.test");
+        belt(2, "-e staging up --plan");
+    }
+
+    @Test
+    void noCommandThatChangesSomethingGuesses() throws IOException {
+        belt(0, "cluster new --driver fake shop-production");
+        var guessing = new ArrayList<String>();
+        for (Row row : CommandLines.ROWS) {
+            Spec spec = run.tree.find(row.command()).orElseThrow().spec();
+            // These change only the local directory, or run commands that are checked themselves.
+            if (row.kind() != Kind.READS
+                    && spec.target().usesCurrentCluster()
+                    && !row.line().contains("--context")
+                    && !List.of("ls", "active", "shell", "apply").contains(row.command())
+                    && (run.run(row.words()) == 0 || !run.err.contains("no environment is selected"))) {
+                guessing.add(row.line() + ": " + run.err);
+            }
+        }
+        assertThat(guessing).isEmpty();
+        belt(2, "up -y");
+        belt(2, "down -y --accept-risk data-loss");
+        belt(2, "-e stagin up");
+        belt(2, "-e staging -c shop-production service rm web");
+
+        write("belt.yaml", "environments: [");
+        belt(0, "ls");
+    }
+
+    @Test
+    void aSavedPlanKeepsItsEnvironment() {
+        run.env.put("BELT_ENVIRONMENT", "staging");
+        belt(0, "plan --save up.plan up");
+        run.env.put("BELT_ENVIRONMENT", "production");
+        belt(2, "apply up.plan --plan");
+        run.env.remove("BELT_ENVIRONMENT");
+        belt(0, "apply up.plan --plan");
+        assertThat(run.out).contains("environment: staging");
+    }
+
+    @Test
+    void environmentsOnOneClusterMustAgreeOnIt() throws IOException {
+        write("belt.yaml", SHARED);
+        belt(0, "-e staging up --plan");
+        assertThat(run.out).contains("shop-staging_web");
+        belt(2, "-c shop up --plan");
+
+        for (String different :
+                List.of(
+                        SHARED.replace("TAG: ", "NODES: 1, TAG: "),
+                        SHARED.replace("staging: {", "staging: {proxy: {access_log: true}, "),
+                        SHARED.replace("node[", "${BELT_ENVIRONMENT}["),
+                        SHARED.replace("node[", "${DOMAIN}["),
+                        SHARED.replace("-${BELT_ENVIRONMENT}", ""))) {
+            write("belt.yaml", different);
+            for (String environment : List.of("staging", "production")) {
+                belt(2, "-e " + environment + " up --plan");
+                assertThat(run.err).contains("share cluster shop");
+            }
+        }
+    }
+
+    @Test
+    void onlyUpNeedsATemplateToRender() throws IOException {
+        Files.delete(folder.resolve("belt.yaml"));
+        write("belt.yaml.peb", FILE + "services: {own: {image: hello:{{ VERSION }} } }\n");
+        belt(0, "-e staging compose config");
+        belt(2, "-e staging up --plan");
+        run.env.put("VERSION", "2");
+        belt(0, "-e production up --render");
+        assertThat(run.out).contains("cluster: shop-production", "node[1:3]", "hello:2").doesNotContain("staging");
+    }
+}

@@ -1,0 +1,190 @@
+package belt.cli;
+
+import static belt.cli.HostedCluster.words;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import belt.client.ServiceSummary;
+import belt.spec.json.SpecCodec;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// A team takes one repository through staging and production, which share a cluster. Every value of an environment contains
+/// `of-ENVIRONMENT`, and each command is followed by a search for it in the other.
+@Tag("slow")
+class TeamEnvironmentsTest {
+    private static final Map<String, String> PROJECTS =
+            Map.of("staging", "shop-staging", "production", "shop");
+
+    private static final String CLUSTER =
+            """
+            cluster: demo
+            provider: hosted
+            machines: [{name: node1, role: manager, size: 512mb}]
+            project: .
+            """;
+    private static final Map<String, String> REPOSITORY =
+            Map.of(
+                    "belt.yaml",
+                    CLUSTER + """
+                    environments:
+                      staging:
+                        project_name: shop-staging
+                        compose_files: [compose.yaml, debug.yaml]
+                        env_file: staging.env
+                        variables: {SITE: site-of-staging}
+                      production:
+                        project_name: shop
+                        env_file: .env
+                        variables: {SITE: site-of-production}
+                    """,
+                    "compose.yaml",
+                    """
+                    services:
+                      web:
+                        image: hello
+                        environment: {SITE: "${SITE}", KEY: "${KEY}", MAIL: "${MAIL:-none}", RELEASE: "${RELEASE:-1}"}
+                        deploy: {update_config: {monitor: 1ms}, rollback_config: {monitor: 1ms}}
+                    """,
+                    "debug.yaml",
+                    "services: {web: {environment: {DEBUG: flag-of-staging}}}",
+                    "staging.env",
+                    "KEY=key-of-staging\n",
+                    ".env",
+                    "KEY=key-of-production\nMAIL=mail-of-production\n");
+
+    @TempDir private Path clones;
+    private HostedCluster cluster;
+    private BeltRun owner;
+
+    @BeforeEach
+    void start() throws IOException, GeneralSecurityException {
+        cluster = HostedCluster.startAlone();
+        checkOut(cluster.folder());
+        owner = cluster.operator();
+    }
+
+    @AfterEach
+    void stop() throws IOException {
+        cluster.close();
+    }
+
+    @Test
+    void noValueOfOneEnvironmentIsEverFoundInTheOther() throws IOException {
+        deployBoth();
+        releaseFromThePipeline();
+        rollBack();
+        keepStagingFromAStaleCheckout();
+        removeStaging();
+    }
+
+    private void deployBoth() {
+        belt(owner, 2, "up");
+        in("production", owner, "up");
+        owner.env.put("KEY", "key-of-production");
+        in("staging", owner, "up");
+        owner.env.remove("KEY");
+
+        assertThat(content("staging")).contains("site-of-staging", "key-of-staging", "flag-of-staging");
+        assertThat(content("production")).contains("site-of-production", "mail-of-production");
+        for (String environment : PROJECTS.keySet()) {
+            in(environment, owner, "up --plan --exit-code");
+        }
+    }
+
+    private void releaseFromThePipeline() throws IOException {
+        BeltRun ci = inClone("ci");
+        ci.env.put("BELT_CREDENTIAL", credential("ci", "deploy"));
+        ci.env.put("RELEASE", "2");
+        belt(ci, 2, "compose up -d");
+        in("staging", ci, "compose up -d");
+        assertThat(content("production")).contains("RELEASE=1");
+        in("production", ci, "compose up -d");
+        assertThat(content("production")).contains("RELEASE=2");
+    }
+
+    private void rollBack() {
+        in("staging", owner, "compose rollback -d");
+        assertThat(content("staging")).contains("RELEASE=1");
+        assertThat(content("production")).contains("RELEASE=2");
+    }
+
+    /// It predates the environments.
+    private void keepStagingFromAStaleCheckout() throws IOException {
+        Path file = cluster.folder().resolve("belt.yaml");
+        String current = Files.readString(file);
+        Files.writeString(file, CLUSTER + "project_name: shop\nvariables: {SITE: site-of-production}\n");
+        belt(owner, 0, "up");
+        Files.writeString(file, current);
+        assertThat(content("staging")).contains("key-of-staging");
+    }
+
+    private void removeStaging() {
+        for (String line :
+                List.of("down", "rm @all", "compose -p shop down", "stack rm shop", "service rm shop_web")) {
+            belt(owner, 10, "-e staging --accept-risk data-loss " + line);
+            assertThat(owner.err).contains("cli.other-environment");
+        }
+        belt(owner, 10, "-c demo down");
+        assertThat(owner.err).contains("staging, production");
+        in("staging", owner, "compose down");
+        assertThat(content("staging")).isEmpty();
+        assertThat(content("production")).contains("key-of-production");
+    }
+
+    private static void checkOut(Path directory) throws IOException {
+        for (var file : REPOSITORY.entrySet()) {
+            Files.writeString(directory.resolve(file.getKey()), file.getValue());
+        }
+    }
+
+    /// Someone else, with a new clone and no access yet.
+    private BeltRun inClone(String name) throws IOException {
+        Path clone = Files.createDirectory(clones.resolve(name));
+        checkOut(clone);
+        var run = new BeltRun(clone);
+        run.env.put("HOME", Files.createDirectory(clones.resolve(name + "-home")).toString());
+        cluster.operator().env.forEach(run.env::putIfAbsent);
+        return run;
+    }
+
+    private String credential(String operator, String role) {
+        in("production", owner, "operator create %s --role %s --print-credential".formatted(operator, role));
+        return owner.out.strip();
+    }
+
+    private void in(String environment, BeltRun who, String line) {
+        belt(who, 0, "-e " + environment + " " + line);
+        others(environment).forEach(other -> assertThat(who.out + who.err).as(line).doesNotContain(other));
+    }
+
+    private void belt(BeltRun who, int exit, String line) {
+        who.belt(exit, words(line));
+        for (String environment : PROJECTS.keySet()) {
+            others(environment)
+                    .forEach(other -> assertThat(content(environment)).as("after %s", line).doesNotContain(other));
+        }
+    }
+
+    private static List<String> others(String environment) {
+        return PROJECTS.keySet().stream().filter(each -> !each.equals(environment)).map(each -> "of-" + each).toList();
+    }
+
+    /// What the containers of an environment receive.
+    private String content(String environment) {
+        return cluster.api().services().list().stream()
+                .filter(service -> service.name().startsWith(PROJECTS.get(environment) + "_"))
+                .map(ServiceSummary::spec)
+                .map(spec -> SpecCodec.SERVICE.toJson(spec).toString())
+                .collect(Collectors.joining("\n"));
+    }
+}
