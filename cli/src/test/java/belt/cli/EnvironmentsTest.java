@@ -104,6 +104,7 @@ class EnvironmentsTest {
     @Test
     void noCommandThatChangesSomethingGuesses() throws IOException {
         belt(0, "cluster new --driver fake shop-production");
+belt(0, "use shop-production");
         var guessing = new ArrayList<String>();
         for (Row row : CommandLines.ROWS) {
             Spec spec = run.tree.find(row.command()).orElseThrow().spec();

@@ -143,7 +143,7 @@ class TeamAccessTest {
 
     @Test
     void aPipelineNeedsOneVariableAndWritesNoKey(@TempDir Path checkout) throws IOException {
-        belt(owner, 2, "operator create ci --role admin --print-credential");
+        belt(owner, 2, "operator create ci --role metrics --print-credential");
         belt(owner, 0, "operator create ci --role deploy --print-credential");
         String credential = owner.out.strip();
         assertThat(credential).matches("[A-Za-z0-9+/.]{8,2000}");

@@ -1,5 +1,7 @@
 package belt.cli;
 
+import java.nio.charset.StandardCharsets;
+import java.io.ByteArrayInputStream;
 import static belt.cli.HostedCluster.words;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -82,8 +84,7 @@ class TeamEnvironmentsTest {
     void noValueOfOneEnvironmentIsEverFoundInTheOther() throws IOException {
         deployBoth();
         releaseFromThePipeline();
-        rollBack();
-        keepStagingFromAStaleCheckout();
+        rollBack(); letColleaguesJoin(); keepStagingFromAStaleCheckout();
         removeStaging();
     }
 
@@ -116,6 +117,36 @@ class TeamEnvironmentsTest {
         in("staging", owner, "compose rollback -d");
         assertThat(content("staging")).contains("RELEASE=1");
         assertThat(content("production")).contains("RELEASE=2");
+    }
+
+    private void letColleaguesJoin() throws IOException {
+        BeltRun bob = inClone("bob");
+        belt(bob, 5, "-e staging compose ps");
+        assertThat(bob.err).contains("belt use --import FILE");
+        bob.in = new ByteArrayInputStream(credential("bob", "deploy").getBytes(StandardCharsets.UTF_8));
+        belt(bob, 0, "use --import -");
+        bob.env.put("RELEASE", "3");
+        in("staging", bob, "compose up -d");
+        assertThat(content("staging")).contains("RELEASE=3");
+        in("production", owner, "operator revoke bob");
+        belt(bob, 4, "service ls");
+
+        BeltRun ada = inClone("ada");
+        String secret = credential("ada", "admin");
+        belt(ada, 2, "use --import " + secret);
+        assertThat(ada.err).doesNotContain(secret);
+        Path file = Files.writeString(clones.resolve("ada.credential"), "\ufeff" + secret + "\r\n");
+        belt(owner, 6, "use --import " + file);
+        for (int i = 0; i < 2; i++) {
+            belt(ada, 0, "use --import " + file);
+        }
+        Path directory = clones.resolve("ada/.belt/demo");
+        assertThat(directory.resolve("pki/ca-key.pem")).doesNotExist();
+        assertThat(Files.readString(directory.resolve("id_ed25519")))
+                .isNotEqualTo(Files.readString(cluster.folder().resolve(".belt/demo/id_ed25519")));
+        in("staging", ada, "up");
+        assertThat(content("staging")).contains("RELEASE=1");
+        in("production", ada, "operator create eve --role read");
     }
 
     /// It predates the environments.

@@ -30,7 +30,7 @@ final class OperatorCreate implements Command {
 
     static final Opt<Boolean> PRINT_CREDENTIAL =
             Opt.flag("--print-credential")
-                    .help("print a value for BELT_CREDENTIAL instead of creating a directory");
+                    .help("print a secret for belt use --import or BELT_CREDENTIAL, instead of creating a directory");
 
     private final Opt<OperatorRole> role =
             Opt.of("--role", "ROLE", text -> Globals.choice(OperatorRole.values(), text))
@@ -88,11 +88,10 @@ final class OperatorCreate implements Command {
                     RequestProblem.BAD_VALUE, "--days must be at least 1, not " + valid);
         }
         if (call.has(PRINT_CREDENTIAL)
-                && operator.role() != OperatorRole.DEPLOY
-                && operator.role() != OperatorRole.READ) {
+                && operator.role() == OperatorRole.METRICS) {
             throw new BeltException.InvalidInput(
                     RequestProblem.BAD_VALUE,
-                    "--print-credential supports only the deploy and read roles, not "
+                    "--print-credential supports only the admin, deploy and read roles, not "
                             + operator.role());
         }
         var context = ClusterContext.of(call.invocation(), call.cluster());
@@ -120,8 +119,7 @@ final class OperatorCreate implements Command {
                     if (call.has(PRINT_CREDENTIAL)) {
                         String credential =
                                 operators
-                                        .createCredential(operator, Duration.ofDays(valid))
-                                        .reveal();
+                                        .createCredential(operator, Duration.ofDays(valid), lock).reveal();
                         call.out()
                                 .result(
                                         Result.of("operator", name, outcome)

@@ -98,7 +98,7 @@ public record NamesakeCheck(ClusterProviders providers, Access access, Reporter 
                                                 .toList())
                                 + ", but its cluster directory is not here")
                 .withDetail(
-                        "recover the cluster directory from a manager or a backup, or give the new cluster another name")
+                        "if it is a colleague's, ask for a credential and run belt use --import FILE; otherwise recover the cluster directory from a manager or a backup, or give the new cluster another name")
                 .withRemedy("belt adopt " + ShellWords.join(List.of(source.split(" ", -1))));
     }
 }

@@ -100,6 +100,15 @@ public final class MirroredFolder {
         return Entries.pack(all);
     }
 
+    /// The same without the cluster's keys.
+    public MirroredFolder forAdmin() {
+        var shared = new HashMap<>(entries);
+        shared.keySet().removeIf(key -> !Share.ADMIN.has(key));
+        var digests = new HashMap<>(agreed.digests());
+        digests.keySet().removeIf(key -> !Share.ADMIN.has(key));
+        return new MirroredFolder(name, shared, new Agreed(agreed.mark(), digests, Map.of()));
+    }
+
     /// The cluster's name.
     public String name() {
         return name;

@@ -1,5 +1,8 @@
 package belt.operations.access.operator;
 
+import belt.operations.workspace.state.PipelineCredential;
+import java.util.Base64;
+import belt.core.Secret;
 import belt.operations.access.mirror.MirroredFolder;
 import belt.operations.workspace.cluster.ClusterSites;
 import belt.operations.workspace.cluster.LentKeys;
@@ -57,10 +60,19 @@ public final class OperatorFolder {
     void writeForAdmin(Map<String, byte[]> certificates, @Nullable SshKeyPair key) {
         ClusterState copy = mirrored.get().writePersonal(emptied(), certificates, clock);
         if (key != null) {
-            copy.writeSecret(
-                    copy.sshKey(), key.privateKey().reveal().getBytes(StandardCharsets.US_ASCII));
-            copy.write(LentKeys.SSH_PUBLIC_KEY, key.publicLine() + "\n");
+            writeSshKey(copy, key.privateKey(), key.publicLine());
         }
+    }
+
+    static void writeSshKey(ClusterState folder, Secret key, String publicLine) {
+        folder.writeSecret(folder.sshKey(), key.reveal().getBytes(StandardCharsets.US_ASCII));
+        folder.write(LentKeys.SSH_PUBLIC_KEY, publicLine + "\n");
+    }
+
+    /// What {@link #writeForAdmin} writes beside the certificates, for a credential.
+    PipelineCredential.Admin packForAdmin(SshKeyPair key) {
+        return new PipelineCredential.Admin(
+                Base64.getEncoder().encodeToString(mirrored.get().forAdmin().pack().toArray()), key.privateKey(), key.publicLine());
     }
 
     /// Nothing of an earlier role stays. A folder with the disks of local machines is not removed, and then refused.

@@ -138,24 +138,25 @@ public final class Operators {
         }
 
         SshKeyPair key = SshKeyPair.generate(operator.name());
-        Issued admin =
-                lock.get(() -> {
-                    Issued issued = issuer.get();
-                    cluster.markShared();
-                    var keys = new AdminKeys(cluster);
-                    keys.add(
-                            AdminKeys.Key.of(
-                                    OperatorRegistry.serial(issued.certificate()),
-                                    operator.name(),
-                                    issued.certificate().getNotAfter().toInstant(),
-                                    key.publicLine()));
-
-                    delivery.run();
-                    return issued;
-                });
-        folder.writeForAdmin(
-                admin.files(), key); // once the mirror has all that the folder begins with
+        Issued admin = issueAdmin(operator, key, issuer, lock, delivery);
+        // Only now does the mirror have all that the folder begins with.
+        folder.writeForAdmin(admin.files(), key);
         return new Made(folder.path(), folder.certificates());
+    }
+
+    private Issued issueAdmin(Operator operator, SshKeyPair key, Supplier<Issued> issuer, Exclusive lock, Exclusive.Action delivery) throws InterruptedException {
+        return lock.get(() -> {
+            Issued issued = issuer.get();
+            cluster.markShared();
+            new AdminKeys(cluster).add(
+                    AdminKeys.Key.of(
+                            OperatorRegistry.serial(issued.certificate()),
+                            operator.name(),
+                            issued.certificate().getNotAfter().toInstant(),
+                            key.publicLine()));
+            delivery.run();
+            return issued;
+        });
     }
 
     private void deliverKey(Operator operator) throws InterruptedException {
@@ -173,8 +174,8 @@ public final class Operators {
         }
     }
 
-    /// Issues a certificate as a credential, and writes no file. The operator's earlier ones stay valid.
-    public Secret createCredential(Operator operator, Duration validity) {
+    /// Issues a certificate as a credential, and writes none of its keys to a file. The operator's earlier ones stay valid.
+    public Secret createCredential(Operator operator, Duration validity, Exclusive lock) throws InterruptedException {
         checkName(operator.name());
         MachineNodes nodes = MachineNodes.of(cluster, manager.nodes().list());
         Set<String> managers =
@@ -199,14 +200,16 @@ public final class Operators {
                                         .filter(machine -> managers.contains(machine.name()))
                                         .isPresent())
                         .collect(Collectors.joining("\n", "", "\n"));
-        Issued issued = registry.issue(operator, validity);
-        return new PipelineCredential(
-                        cluster.name(),
-                        machines,
-                        issued.text("ca.pem"),
-                        issued.text("cert.pem"),
-                        Secret.of(issued.text("key.pem")))
-                .encode();
+        if (operator.role() != OperatorRole.ADMIN) {
+            return credential(machines, registry.issue(operator, validity)).encode();
+        }
+        SshKeyPair key = SshKeyPair.generate(operator.name());
+        Issued admin = issueAdmin(operator, key, () -> registry.issue(operator, validity), lock, () -> deliverKey(operator));
+        return credential(machines, admin).withAdmin(folders.apply(operator.name()).packForAdmin(key)).encode();
+    }
+
+    private PipelineCredential credential(String machines, Issued issued) {
+        return new PipelineCredential(cluster.name(), machines, issued.text("ca.pem"), issued.text("cert.pem"), Secret.of(issued.text("key.pem")));
     }
 
     private static List<Machine> running(List<Machine> machines) {

@@ -1,5 +1,6 @@
 package belt.operations.workspace.state;
 
+import java.util.stream.Stream;
 import belt.core.BeltException;
 import belt.core.NaturalOrder;
 import belt.core.Nearest;
@@ -104,7 +105,19 @@ public record Workspace(Path folder, Access access, Optional<ClusterStore> store
                 new BeltException.NotFound(
                         StateProblem.NO_CLUSTER,
                         "there is no cluster named '" + cluster + "' in " + folder);
+        if (isNewClone()) {
+            throw withImportHint(problem);
+        }
         throw (hint.isEmpty() ? problem : problem.withDetail(hint)).withRemedy("belt cluster ls");
+    }
+
+    private boolean isNewClone() {
+        return clusters().isEmpty() && Stream.of("belt.yaml", "belt.yml", "belt.yaml.peb").map(folder::resolveSibling).anyMatch(Files::exists);
+    }
+
+    private static BeltException withImportHint(BeltException problem) {
+        return problem.withDetail("create it with belt up, or, if it exists, ask an admin for the output of belt operator create NAME --print-credential")
+                .withRemedy("belt use --import FILE");
     }
 
     /// The cluster to work on: the one named by `--context`, else the one in use.
@@ -118,7 +131,10 @@ public record Workspace(Path folder, Access access, Optional<ClusterStore> store
         List<String> all = clusters();
         var problem =
                 new BeltException.NotFound(StateProblem.NO_ACTIVE, "there is no active cluster");
-        throw all.isEmpty()
+        if (isNewClone()) {
+throw withImportHint(problem);
+}
+throw all.isEmpty()
                 ? problem.withDetail("no clusters found in " + folder)
                         .withRemedy("belt up quickstart")
                 : problem.withDetail("clusters: " + String.join(", ", all))
