@@ -1,14 +1,14 @@
 package belt.cli;
 
-import belt.cli.command.EnvironmentSelection;
-import belt.cli.command.ProjectSelection;
 import belt.cli.command.Call;
 import belt.cli.command.Catalog;
 import belt.cli.command.Command;
+import belt.cli.command.EnvironmentSelection;
 import belt.cli.command.Exit;
 import belt.cli.command.Globals;
 import belt.cli.command.LockoutWatch;
 import belt.cli.command.PlanInputs;
+import belt.cli.command.ProjectSelection;
 import belt.cli.command.Spec;
 import belt.cli.command.Tree;
 import belt.cli.command.UnusedOptions;
@@ -248,7 +248,7 @@ public final class Belt {
             endEcho = Logs.echoTo(io.err());
         }
         Call selected = EnvironmentSelection.apply(call);
-UnusedOptions.check(selected);
+        UnusedOptions.check(selected);
         if (spec.group() != Spec.Group.BELT
                 && io.environment().variable(PipelineCredential.VARIABLE).isEmpty()) {
             io.environment()

@@ -86,8 +86,13 @@ final class LeadingOptions {
         while (end < words.size() && words.get(end).startsWith("-")) {
             String word = words.get(end);
             String name = word.split("=", 2)[0];
-// After the second word, -e may be the command's own option.
-            spelled.set(end, (name.equals("-e") ? Globals.ENVIRONMENT.longName() : longNames.getOrDefault(name, name)) + word.substring(name.length()));
+            // After the second word, -e may be the command's own option.
+            spelled.set(
+                    end,
+                    (name.equals("-e")
+                                    ? Globals.ENVIRONMENT.longName()
+                                    : longNames.getOrDefault(name, name))
+                            + word.substring(name.length()));
             end +=
                     longNames.containsKey(word) || WITH_VALUE.contains(word) || takesNext(word)
                             ? 2

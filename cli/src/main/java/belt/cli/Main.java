@@ -52,6 +52,8 @@ public final class Main {
                 directory,
                 Path.of(System.getProperty("belt.home", directory.toString())),
                 InstantSource.system(),
-                new TerminalWidth(System.getenv("COLUMNS")), sudo, Optional.empty());
+                new TerminalWidth(System.getenv("COLUMNS")),
+                sudo,
+                Optional.empty());
     }
 }

@@ -38,7 +38,9 @@ class EnvironmentsTest {
     void writeProject() throws IOException {
         run = new BeltRun(folder);
         write("belt.yaml", FILE);
-        write("compose.yaml", """
+        write(
+                "compose.yaml",
+                """
                 name: shop
                 include: [jobs.yaml]
                 services:
@@ -64,7 +66,8 @@ class EnvironmentsTest {
         belt(0, "-e staging up --plan");
 
         assertThat(run.out)
-                .startsWith("""
+                .startsWith(
+                        """
                         environment: staging
                         variables: belt.yaml, staging.env, the shell (TAG)
                         hostnames: staging.test
@@ -79,7 +82,11 @@ class EnvironmentsTest {
     @Test
     void composeAndStackGetOnlyTheSelectedValues() throws IOException {
         run.env.put("COMPOSE_ENV_FILES", ".env");
-        for (String line : List.of("-e staging compose config", "compose -e staging config", "stack config -e staging")) {
+        for (String line :
+                List.of(
+                        "-e staging compose config",
+                        "compose -e staging config",
+                        "stack config -e staging")) {
             belt(0, line);
             assertThat(run.out).contains("staging.test").doesNotContain("production");
         }
@@ -92,8 +99,12 @@ class EnvironmentsTest {
 
     @Test
     void aSeparateClusterFileHasItsOwnVariablesForComposeToo() throws IOException {
-        write("belt.yaml", "cluster: production\nmachines: [{name: a, role: manager}]\nproject: .\n");
-        write("staging.yaml", "cluster: staging\nmachines: [{name: a, role: manager}]\nproject: .\nenv_file: staging.env");
+        write(
+                "belt.yaml",
+                "cluster: production\nmachines: [{name: a, role: manager}]\nproject: .\n");
+        write(
+                "staging.yaml",
+                "cluster: staging\nmachines: [{name: a, role: manager}]\nproject: .\nenv_file: staging.env");
         belt(0, "-c staging compose config");
         assertThat(run.out).contains("staging.test").doesNotContain("production");
         belt(0, "-c production compose config");
@@ -104,7 +115,7 @@ class EnvironmentsTest {
     @Test
     void noCommandThatChangesSomethingGuesses() throws IOException {
         belt(0, "cluster new --driver fake shop-production");
-belt(0, "use shop-production");
+        belt(0, "use shop-production");
         var guessing = new ArrayList<String>();
         for (Row row : CommandLines.ROWS) {
             Spec spec = run.tree.find(row.command()).orElseThrow().spec();
@@ -113,7 +124,8 @@ belt(0, "use shop-production");
                     && spec.target().usesCurrentCluster()
                     && !row.line().contains("--context")
                     && !List.of("ls", "active", "shell", "apply").contains(row.command())
-                    && (run.run(row.words()) == 0 || !run.err.contains("no environment is selected"))) {
+                    && (run.run(row.words()) == 0
+                            || !run.err.contains("no environment is selected"))) {
                 guessing.add(row.line() + ": " + run.err);
             }
         }
@@ -168,6 +180,8 @@ belt(0, "use shop-production");
         belt(2, "-e staging up --plan");
         run.env.put("VERSION", "2");
         belt(0, "-e production up --render");
-        assertThat(run.out).contains("cluster: shop-production", "node[1:3]", "hello:2").doesNotContain("staging");
+        assertThat(run.out)
+                .contains("cluster: shop-production", "node[1:3]", "hello:2")
+                .doesNotContain("staging");
     }
 }

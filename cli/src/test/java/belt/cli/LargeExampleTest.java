@@ -1,17 +1,17 @@
 package belt.cli;
 
-import java.util.regex.Pattern;
-import java.util.regex.Matcher;
-import java.util.ArrayList;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import belt.provider.digitalocean.testkit.FakeDigitalOcean;
 import belt.cli.command.up.UpWithoutNodes;
 import belt.provider.aws.testkit.FakeEc2;
+import belt.provider.digitalocean.testkit.FakeDigitalOcean;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -80,11 +80,13 @@ class LargeExampleTest {
                 if (block.group(1).equals("fleet.env")) {
                     cloud.run.belt(0, "up", "--plan");
                     assertThat(cloud.run.out).startsWith("variables: fleet.env\n");
-                    workers.add(cloud.run.out.replaceFirst("(?s).*?machine  (worker.*?)  .*", "$1"));
+                    workers.add(
+                            cloud.run.out.replaceFirst("(?s).*?machine  (worker.*?)  .*", "$1"));
                 }
             }
         }
-        assertThat(workers).containsExactly("worker1, worker2", "worker[1:2997] (2997)", "worker1, worker2");
+        assertThat(workers)
+                .containsExactly("worker1, worker2", "worker[1:2997] (2997)", "worker1, worker2");
     }
 
     @Test

@@ -1,13 +1,13 @@
 package belt.cli;
 
-import java.nio.charset.StandardCharsets;
-import java.io.ByteArrayInputStream;
 import static belt.cli.HostedCluster.words;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import belt.client.ServiceSummary;
 import belt.spec.json.SpecCodec;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -37,18 +37,19 @@ class TeamEnvironmentsTest {
     private static final Map<String, String> REPOSITORY =
             Map.of(
                     "belt.yaml",
-                    CLUSTER + """
-                    environments:
-                      staging:
-                        project_name: shop-staging
-                        compose_files: [compose.yaml, debug.yaml]
-                        env_file: staging.env
-                        variables: {SITE: site-of-staging}
-                      production:
-                        project_name: shop
-                        env_file: .env
-                        variables: {SITE: site-of-production}
-                    """,
+                    CLUSTER
+                            + """
+                            environments:
+                              staging:
+                                project_name: shop-staging
+                                compose_files: [compose.yaml, debug.yaml]
+                                env_file: staging.env
+                                variables: {SITE: site-of-staging}
+                              production:
+                                project_name: shop
+                                env_file: .env
+                                variables: {SITE: site-of-production}
+                            """,
                     "compose.yaml",
                     """
                     services:
@@ -84,7 +85,9 @@ class TeamEnvironmentsTest {
     void noValueOfOneEnvironmentIsEverFoundInTheOther() throws IOException {
         deployBoth();
         releaseFromThePipeline();
-        rollBack(); letColleaguesJoin(); keepStagingFromAStaleCheckout();
+        rollBack();
+        letColleaguesJoin();
+        keepStagingFromAStaleCheckout();
         removeStaging();
     }
 
@@ -95,7 +98,8 @@ class TeamEnvironmentsTest {
         in("staging", owner, "up");
         owner.env.remove("KEY");
 
-        assertThat(content("staging")).contains("site-of-staging", "key-of-staging", "flag-of-staging");
+        assertThat(content("staging"))
+                .contains("site-of-staging", "key-of-staging", "flag-of-staging");
         assertThat(content("production")).contains("site-of-production", "mail-of-production");
         for (String environment : PROJECTS.keySet()) {
             in(environment, owner, "up --plan --exit-code");
@@ -123,7 +127,9 @@ class TeamEnvironmentsTest {
         BeltRun bob = inClone("bob");
         belt(bob, 5, "-e staging compose ps");
         assertThat(bob.err).contains("belt use --import FILE");
-        bob.in = new ByteArrayInputStream(credential("bob", "deploy").getBytes(StandardCharsets.UTF_8));
+        bob.in =
+                new ByteArrayInputStream(
+                        credential("bob", "deploy").getBytes(StandardCharsets.UTF_8));
         belt(bob, 0, "use --import -");
         bob.env.put("RELEASE", "3");
         in("staging", bob, "compose up -d");
@@ -153,7 +159,8 @@ class TeamEnvironmentsTest {
     private void keepStagingFromAStaleCheckout() throws IOException {
         Path file = cluster.folder().resolve("belt.yaml");
         String current = Files.readString(file);
-        Files.writeString(file, CLUSTER + "project_name: shop\nvariables: {SITE: site-of-production}\n");
+        Files.writeString(
+                file, CLUSTER + "project_name: shop\nvariables: {SITE: site-of-production}\n");
         belt(owner, 0, "up");
         Files.writeString(file, current);
         assertThat(content("staging")).contains("key-of-staging");
@@ -161,7 +168,12 @@ class TeamEnvironmentsTest {
 
     private void removeStaging() {
         for (String line :
-                List.of("down", "rm @all", "compose -p shop down", "stack rm shop", "service rm shop_web")) {
+                List.of(
+                        "down",
+                        "rm @all",
+                        "compose -p shop down",
+                        "stack rm shop",
+                        "service rm shop_web")) {
             belt(owner, 10, "-e staging --accept-risk data-loss " + line);
             assertThat(owner.err).contains("cli.other-environment");
         }
@@ -189,25 +201,35 @@ class TeamEnvironmentsTest {
     }
 
     private String credential(String operator, String role) {
-        in("production", owner, "operator create %s --role %s --print-credential".formatted(operator, role));
+        in(
+                "production",
+                owner,
+                "operator create %s --role %s --print-credential".formatted(operator, role));
         return owner.out.strip();
     }
 
     private void in(String environment, BeltRun who, String line) {
         belt(who, 0, "-e " + environment + " " + line);
-        others(environment).forEach(other -> assertThat(who.out + who.err).as(line).doesNotContain(other));
+        others(environment)
+                .forEach(other -> assertThat(who.out + who.err).as(line).doesNotContain(other));
     }
 
     private void belt(BeltRun who, int exit, String line) {
         who.belt(exit, words(line));
         for (String environment : PROJECTS.keySet()) {
             others(environment)
-                    .forEach(other -> assertThat(content(environment)).as("after %s", line).doesNotContain(other));
+                    .forEach(other ->
+                            assertThat(content(environment))
+                                    .as("after %s", line)
+                                    .doesNotContain(other));
         }
     }
 
     private static List<String> others(String environment) {
-        return PROJECTS.keySet().stream().filter(each -> !each.equals(environment)).map(each -> "of-" + each).toList();
+        return PROJECTS.keySet().stream()
+                .filter(each -> !each.equals(environment))
+                .map(each -> "of-" + each)
+                .toList();
     }
 
     /// What the containers of an environment receive.

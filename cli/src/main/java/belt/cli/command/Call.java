@@ -1,6 +1,5 @@
 package belt.cli.command;
 
-import java.util.HashMap;
 import belt.cli.output.Out;
 import belt.cli.output.Style;
 import belt.cli.problem.CliProblem;
@@ -29,6 +28,7 @@ import belt.operations.workspace.state.ClusterState;
 import belt.operations.workspace.state.Workspace;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
 
@@ -72,7 +72,8 @@ public record Call(
                 colours.applies(io, io.terminals().out()),
                 colours.applies(io, io.terminals().err()),
                 false,
-                values.find(Globals.CONTEXT).orElse(""), values.find(Globals.ENVIRONMENT).orElse(""));
+                values.find(Globals.CONTEXT).orElse(""),
+                values.find(Globals.ENVIRONMENT).orElse(""));
     }
 
     /// The value of an option that has a default.
@@ -189,7 +190,14 @@ public record Call(
         }
         var env = new HashMap<>(values.env());
         env.put(Globals.CONTEXT.variable(), cluster);
-        return new Call(spec, new Values(values.options(), arguments(), env), io.withEnv(env), tree, out, interrupts, connections);
+        return new Call(
+                spec,
+                new Values(values.options(), arguments(), env),
+                io.withEnv(env),
+                tree,
+                out,
+                interrupts,
+                connections);
     }
 
     /// The same call for the cluster of a cluster file.
@@ -205,7 +213,10 @@ public record Call(
     public void requireSelected(String name, String source) {
         String selected = find(Globals.CONTEXT).orElse(name);
         if (!selected.equals(name)) {
-            String option = given(Globals.CONTEXT) ? Globals.CONTEXT.longName() : Globals.CONTEXT.variable();
+            String option =
+                    given(Globals.CONTEXT)
+                            ? Globals.CONTEXT.longName()
+                            : Globals.CONTEXT.variable();
             throw new BeltException.InvalidInput(
                             CliProblem.OTHER_CLUSTER,
                             "%s selects cluster '%s', but %s names cluster '%s'"

@@ -12,7 +12,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// Finds cluster files. A file is parsed only if its text has one of the keys that the caller asks for.
@@ -66,7 +65,9 @@ public final class ClusterFiles {
             if (text.contains(key)) {
                 return Optional.of(
                         new ClusterTemplate(
-                                file.toString(), text, call.io().environment()::deploymentVariable));
+                                file.toString(),
+                                text,
+                                call.io().environment()::deploymentVariable));
             }
         }
         return Optional.empty();

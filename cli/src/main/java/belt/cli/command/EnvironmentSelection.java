@@ -1,6 +1,5 @@
 package belt.cli.command;
 
-import java.util.stream.Stream;
 import belt.cli.problem.CliProblem;
 import belt.core.BeltException;
 import belt.core.Nearest;
@@ -12,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /// Turns `--environment` into a cluster and a project, and refuses to guess them if the cluster file declares environments. A command
 /// counts as a change unless it is listed here as reading.
@@ -20,11 +20,22 @@ public final class EnvironmentSelection {
     private static final Set<String> OWN_CHOICE = Set.of("up", "down", "plan", "apply");
 
     private static final Set<String> READING_VERBS =
-            Set.of("ls", "ps", "inspect", "logs", "status", "ip", "url", "active", "version", "top", "port", "images");
+            Set.of(
+                    "ls", "ps", "inspect", "logs", "status", "ip", "url", "active", "version",
+                    "top", "port", "images");
     private static final Set<String> READING =
             Set.of(
-                    "why", "events", "history", "dashboard", "inventory", "doctor", "shell",
-                    "firewall plan", "cert verify", "net explain", "stack services");
+                    "why",
+                    "events",
+                    "history",
+                    "dashboard",
+                    "inventory",
+                    "doctor",
+                    "shell",
+                    "firewall plan",
+                    "cert verify",
+                    "net explain",
+                    "stack services");
 
     /// These delete machines, with the data of every environment on them.
     private static final Set<String> DESTROYING = Set.of("down", "rm", "machine rm", "cluster rm");
@@ -43,19 +54,27 @@ public final class EnvironmentSelection {
                 || (spec.group() == Spec.Group.BELT && call.values().options().isEmpty())) {
             return call;
         }
-        if (!project && (spec.target() == Spec.Target.NONE || spec.target() == Spec.Target.NO_CLUSTER)) {
+        if (!project
+                && (spec.target() == Spec.Target.NONE || spec.target() == Spec.Target.NO_CLUSTER)) {
             return call;
         }
         if (call.find(Globals.ENVIRONMENT).isPresent()) {
-            return select(call, choose(call, findDeclaring(call).orElseThrow(() -> undeclared(call))));
+            return select(
+                    call, choose(call, findDeclaring(call).orElseThrow(() -> undeclared(call))));
         }
         boolean guesses =
-                spec.target().usesCurrentCluster() && call.find(Globals.CONTEXT).isEmpty() && !reads(call);
-        Optional<ClusterTemplate> template = guesses || project ? findDeclaring(call) : Optional.empty();
+                spec.target().usesCurrentCluster()
+                        && call.find(Globals.CONTEXT).isEmpty()
+                        && !reads(call);
+        Optional<ClusterTemplate> template =
+                guesses || project ? findDeclaring(call) : Optional.empty();
         if (template.isEmpty()) {
             return call;
         }
-        boolean optional = !guesses && (spec.name().equals("port-forward") || (spec.name().startsWith("secret ") && reads(call)));
+        boolean optional =
+                !guesses
+                        && (spec.name().equals("port-forward")
+                                || (spec.name().startsWith("secret ") && reads(call)));
         return optional && onContext(call, template.get()).size() != 1
                 ? call
                 : select(call, choose(call, template.get()));
@@ -63,13 +82,16 @@ public final class EnvironmentSelection {
 
     private static boolean reads(Call call) {
         String name = call.spec().name();
-        return (READING.contains(name) || READING_VERBS.contains(name.substring(name.indexOf(' ') + 1)))
+        return (READING.contains(name)
+                        || READING_VERBS.contains(name.substring(name.indexOf(' ') + 1)))
                 && ProjectSelection.findValue(call, "--fix").filter("true"::equals).isEmpty();
     }
 
     private static Optional<ClusterTemplate> findDeclaring(Call call) {
         return ClusterFiles.findAbove(ProjectSelection.start(call))
-                .flatMap(file -> ClusterFiles.readIfMentions(call, file, List.of(ClusterFileKeys.ENVIRONMENTS)))
+                .flatMap(file ->
+                        ClusterFiles.readIfMentions(
+                                call, file, List.of(ClusterFileKeys.ENVIRONMENTS)))
                 .filter(template -> !template.environments().isEmpty());
     }
 
@@ -104,13 +126,15 @@ public final class EnvironmentSelection {
         throw new BeltException.InvalidInput(
                         CliProblem.ENVIRONMENT,
                         "no environment is selected, and " + template.label() + " declares " + all)
-                .withDetail("nothing was changed; put -e NAME before the command, or set BELT_ENVIRONMENT")
+                .withDetail(
+                        "nothing was changed; put -e NAME before the command, or set BELT_ENVIRONMENT")
                 .withRemedy("belt help templates");
     }
 
     private static List<FileInstance> onContext(Call call, ClusterTemplate template) {
         return call.find(Globals.CONTEXT)
-                .map(cluster -> template.instances().stream().filter(each -> each.isOn(cluster)).toList())
+                .map(cluster ->
+                        template.instances().stream().filter(each -> each.isOn(cluster)).toList())
                 .orElse(List.of());
     }
 
@@ -119,7 +143,9 @@ public final class EnvironmentSelection {
                         CliProblem.ENVIRONMENT,
                         "%s selects '%s', but no cluster file here declares environments"
                                 .formatted(
-                                        call.given(Globals.ENVIRONMENT) ? Globals.ENVIRONMENT.longName() : Globals.ENVIRONMENT.variable(),
+                                        call.given(Globals.ENVIRONMENT)
+                                                ? Globals.ENVIRONMENT.longName()
+                                                : Globals.ENVIRONMENT.variable(),
                                         call.find(Globals.ENVIRONMENT).orElse("")))
                 .withDetail("nothing was changed; run the command in the directory of belt.yaml")
                 .withRemedy("belt help templates");
@@ -178,18 +204,29 @@ public final class EnvironmentSelection {
         String group = call.spec().name().split(" ", -1)[0];
         String own = chosen.findProjectName().orElse("");
         Optional<String> project = ProjectSelection.findValue(call, "--project-name");
-        List<String> words = SCOPED.contains(group) && !call.spec().name().equals("service create") ? call.arguments() : List.of();
-        chosen.neighbors().forEach((environment, name) -> {
-            for (String word : Stream.concat(project.stream(), words.stream()).toList()) {
-                boolean theirs = word.equals(name) || word.startsWith(name + "_");
-                boolean ours = word.equals(own) || (word.startsWith(own + "_") && own.length() > name.length());
-                if (!name.isEmpty() && theirs && !ours) {
-                    throw new BeltException.Refused(
-                                    CliProblem.OTHER_ENVIRONMENT,
-                                    "%s belongs to environment %s, but %s is selected".formatted(word, environment, chosen.environment()))
-                            .withDetail("nothing was changed");
-                }
-            }
-        });
+        List<String> words =
+                SCOPED.contains(group) && !call.spec().name().equals("service create")
+                        ? call.arguments()
+                        : List.of();
+        chosen.neighbors()
+                .forEach((environment, name) -> {
+                    for (String word : Stream.concat(project.stream(), words.stream()).toList()) {
+                        boolean theirs = word.equals(name) || word.startsWith(name + "_");
+                        boolean ours =
+                                word.equals(own)
+                                        || (word.startsWith(own + "_")
+                                                && own.length() > name.length());
+                        if (!name.isEmpty() && theirs && !ours) {
+                            throw new BeltException.Refused(
+                                            CliProblem.OTHER_ENVIRONMENT,
+                                            "%s belongs to environment %s, but %s is selected"
+                                                    .formatted(
+                                                            word,
+                                                            environment,
+                                                            chosen.environment()))
+                                    .withDetail("nothing was changed");
+                        }
+                    }
+                });
     }
 }

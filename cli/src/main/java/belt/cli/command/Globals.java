@@ -20,8 +20,9 @@ import java.util.stream.Stream;
 public final class Globals {
     public static final Opt<String> CONTEXT =
             Opt.text("-c, --context", "NAME").help("use this cluster instead of the current one");
-    public static final Opt<String> ENVIRONMENT = Opt.text("-e, --environment", "NAME").help("use this environment of the cluster file");
-public static final Opt<List<String>> NODES =
+    public static final Opt<String> ENVIRONMENT =
+            Opt.text("-e, --environment", "NAME").help("use this environment of the cluster file");
+    public static final Opt<List<String>> NODES =
             Opt.commaList("-n, --host, --nodes", "SELECTOR")
                     .help("nodes to operate on or send the request to");
     public static final Opt<String> OUTPUT =
@@ -86,7 +87,10 @@ public static final Opt<List<String>> NODES =
     /// In the order of the help.
     public static final List<Opt<?>> ALL =
             List.of(
-                    CONTEXT, ENVIRONMENT, NODES, OUTPUT,
+                    CONTEXT,
+                    ENVIRONMENT,
+                    NODES,
+                    OUTPUT,
                     QUIET,
                     VERBOSE,
                     YES,

@@ -51,7 +51,12 @@ public final class PlanHeading {
             sources.add("the shell (" + String.join(", ", exported) + ")");
         }
         if (!variables.overriddenInShell().isEmpty()) {
-            call.out().warn("environment %s overrides the shell's %s".formatted(project.environment(), String.join(", ", variables.overriddenInShell())));
+            call.out()
+                    .warn(
+                            "environment %s overrides the shell's %s"
+                                    .formatted(
+                                            project.environment(),
+                                            String.join(", ", variables.overriddenInShell())));
         }
         line(call, "variables", sources);
         line(

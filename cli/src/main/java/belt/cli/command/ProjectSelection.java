@@ -32,12 +32,15 @@ public final class ProjectSelection {
         Optional<Path> usual = ClusterFiles.findAbove(start(call));
         Optional<String> cluster = call.find(Globals.CONTEXT).or(call.workspace()::active);
         Optional<FileInstance> file =
-                usual.flatMap(path -> ClusterFiles.readIfMentions(call, path, ClusterFileKeys.SETTINGS))
+                usual.flatMap(path ->
+                                ClusterFiles.readIfMentions(call, path, ClusterFileKeys.SETTINGS))
                         .filter(each -> each.hasSettings() && each.environments().isEmpty())
                         .map(ClusterTemplate::instance)
                         .filter(each ->
                                 cluster.isEmpty()
-                                        || each.findCluster().map(cluster.get()::equals).orElse(true))
+                                        || each.findCluster()
+                                                .map(cluster.get()::equals)
+                                                .orElse(true))
                         .or(() -> cluster.flatMap(name -> findOther(call, usual, name)));
         return file.filter(each -> isItsProject(call, each))
                 .map(each -> follow(call, each.label(), each.settings()))
@@ -49,13 +52,21 @@ public final class ProjectSelection {
         List<FileInstance> files =
                 ClusterFiles.listOthers(
                                 call, usual.orElse(call.workspace().folder()).resolveSibling(""))
-                        .stream().flatMap(each -> each.environments().isEmpty() ? Stream.of(each.instance()) : each.instances().stream()).filter(each -> each.isOn(cluster))
+                        .stream()
+                        .flatMap(each ->
+                                each.environments().isEmpty()
+                                        ? Stream.of(each.instance())
+                                        : each.instances().stream())
+                        .filter(each -> each.isOn(cluster))
                         .toList();
         if (files.size() > 1) {
             throw new BeltException.InvalidInput(
                             CliProblem.OTHER_CLUSTER,
                             "both %s and %s have settings for cluster %s"
-                                    .formatted(files.getFirst().label(), files.getLast().label(), cluster))
+                                    .formatted(
+                                            files.getFirst().label(),
+                                            files.getLast().label(),
+                                            cluster))
                     .withDetail("declare the environments of one cluster in belt.yaml");
         }
         return files.stream().findFirst();
@@ -74,7 +85,9 @@ public final class ProjectSelection {
     /// A repository can have further Compose projects, to which the cluster file does not refer.
     static boolean isItsProject(Call call, FileInstance file) {
         ProjectSettings settings = file.settings();
-        Optional<Path> meant = findNamedDirectory(call).or(() -> ComposeFiles.findDirectory(call.io().directory()));
+        Optional<Path> meant =
+                findNamedDirectory(call)
+                        .or(() -> ComposeFiles.findDirectory(call.io().directory()));
         Path beside = Path.of(file.label()).resolveSibling("");
         return meant.isEmpty()
                 || beside.startsWith(meant.get())

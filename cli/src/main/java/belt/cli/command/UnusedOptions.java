@@ -19,14 +19,17 @@ public final class UnusedOptions {
             case MACHINES -> checkHost(call, "name the machines in the arguments");
             case NO_CLUSTER -> {
                 reject(call, Globals.CONTEXT, "the command does not work on a selected cluster");
-                reject(call, Globals.ENVIRONMENT, "the command does not work on a selected cluster");
-reject(call, Globals.NODES, "the command does not work on a node");
+                reject(
+                        call,
+                        Globals.ENVIRONMENT,
+                        "the command does not work on a selected cluster");
+                reject(call, Globals.NODES, "the command does not work on a node");
             }
             case NONE -> {
                 if (!ProjectSelection.concerns(spec) || call.io().project().isEmpty()) {
-warn(call, Globals.CONTEXT);
-warn(call, Globals.ENVIRONMENT);
-}
+                    warn(call, Globals.CONTEXT);
+                    warn(call, Globals.ENVIRONMENT);
+                }
                 warn(call, Globals.NODES);
             }
         }

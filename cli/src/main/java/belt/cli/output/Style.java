@@ -20,7 +20,8 @@ public record Style(
         boolean outColours,
         boolean errColours,
         boolean alwaysAligned,
-        String context, String environment) {
+        String context,
+        String environment) {
     /// Commands that are about no cluster, or name it themselves.
     private static final Pattern WITHOUT_CONTEXT =
             Pattern.compile(
@@ -31,7 +32,9 @@ public record Style(
 
     /// A command to recommend: one for the cluster that this call is about.
     public String recommended(String command) {
-        if (!environment.isEmpty() && command.matches("belt (?!-|help|use|account|provider|version|completion|cluster ls|up quickstart).*")) {
+        if (!environment.isEmpty()
+                && command.matches(
+                        "belt (?!-|help|use|account|provider|version|completion|cluster ls|up quickstart).*")) {
             return "belt -e " + environment + command.substring("belt".length());
         }
         return context.isEmpty()

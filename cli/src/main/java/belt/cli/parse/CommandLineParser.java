@@ -100,7 +100,12 @@ public final class CommandLineParser {
         var own = new LinkedHashMap<String, Opt<?>>();
         spec.options().forEach(option -> option.names().forEach(name -> own.put(name, option)));
         for (Opt<?> option :
-                List.of(Globals.NODES, Globals.CONTEXT, Globals.ENVIRONMENT, Globals.PLAN, Globals.DRY_RUN)) {
+                List.of(
+                        Globals.NODES,
+                        Globals.CONTEXT,
+                        Globals.ENVIRONMENT,
+                        Globals.PLAN,
+                        Globals.DRY_RUN)) {
             own.putIfAbsent(option.names().get(option.names().size() - 1), option);
         }
         own.put("--host", Globals.NODES);

@@ -10,9 +10,11 @@ public enum CliProblem implements ProblemCode {
     OTHER_CLUSTER(
             "cli.other-cluster",
             "Select one cluster: check --context, BELT_CONTEXT and the cluster file"),
-    ENVIRONMENT("cli.no-environment", "Select an environment of the cluster file with --environment"),
-OTHER_ENVIRONMENT("cli.other-environment", "Select the environment that the command is meant for"),
-UNSUPPORTED_OPTION("cli.unsupported-option", "Run the command without the option"),
+    ENVIRONMENT(
+            "cli.no-environment", "Select an environment of the cluster file with --environment"),
+    OTHER_ENVIRONMENT(
+            "cli.other-environment", "Select the environment that the command is meant for"),
+    UNSUPPORTED_OPTION("cli.unsupported-option", "Run the command without the option"),
     UNFINISHED("cli.unfinished", "Run the command that the notice names"),
     UNKNOWN_TOPIC("cli.unknown-topic", "Run belt help topics to list the topics"),
     BAD_FORMAT("cli.bad-format", "Run belt help output to see the output formats"),

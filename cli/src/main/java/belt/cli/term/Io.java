@@ -1,7 +1,7 @@
 package belt.cli.term;
 
-import belt.operations.workspace.invocation.ProjectSettings;
 import belt.operations.workspace.invocation.Environment;
+import belt.operations.workspace.invocation.ProjectSettings;
 import belt.operations.workspace.invocation.Sudo;
 import java.io.FilterInputStream;
 import java.io.IOException;
@@ -58,7 +58,18 @@ public record Io(
             Path home,
             InstantSource clock,
             IntSupplier columns) {
-        this(in, out, err, terminals, env, directory, home, clock, columns, Optional.empty(), Optional.empty());
+        this(
+                in,
+                out,
+                err,
+                terminals,
+                env,
+                directory,
+                home,
+                clock,
+                columns,
+                Optional.empty(),
+                Optional.empty());
     }
 
     /// Under sudo, gives the files that were written to the user.
@@ -69,11 +80,23 @@ public record Io(
     }
 
     public Io withEnv(Map<String, String> other) {
-        return new Io(in, out, err, terminals, other, directory, home, clock, columns, sudo, project);
+        return new Io(
+                in, out, err, terminals, other, directory, home, clock, columns, sudo, project);
     }
 
     public Io withProject(ProjectSettings settings) {
-        return new Io(in, out, err, terminals, env, directory, home, clock, columns, sudo, Optional.of(settings));
+        return new Io(
+                in,
+                out,
+                err,
+                terminals,
+                env,
+                directory,
+                home,
+                clock,
+                columns,
+                sudo,
+                Optional.of(settings));
     }
 
     /// For a command that asks nothing and whose results go elsewhere.
@@ -87,10 +110,12 @@ public record Io(
                 directory,
                 home,
                 clock,
-                columns, sudo, project);
-}
+                columns,
+                sudo,
+                project);
+    }
 
-/// The operator's terminal, to be taken before another program asks something there.
+    /// The operator's terminal, to be taken before another program asks something there.
     public Screen screen() {
         return ScreenStream.of(err).screen();
     }
@@ -124,7 +149,8 @@ public record Io(
 
     /// The part that operations use.
     public Environment environment() {
-        var plain = new Environment(env, directory, home, clock, in, new OperatorTerminal(this), sudo);
+        var plain =
+                new Environment(env, directory, home, clock, in, new OperatorTerminal(this), sudo);
         return project.isEmpty() ? plain : plain.withProject(project.get());
     }
 

@@ -34,11 +34,8 @@ record Mutation(String path, String change, Supplier<String> yaml) {
 
     /// @param document returns the document with its argument in place of the node
     private static void collect(
-            String path,
-            Object node,
-            Function<Object, String> document,
-            
-            List<Mutation> all) {
+            String path, Object node, Function<Object, String> document, List<Mutation> all) {
+
         var values = new ArrayList<>(VALUES);
         values.add("[" + Json.spaced(node) + "]");
         if (node instanceof Map<?, ?> map) {
@@ -64,11 +61,7 @@ record Mutation(String path, String change, Supplier<String> yaml) {
                                                         rest,
                                                         key.toString().replace('-', '_'),
                                                         value))));
-                collect(
-                        child,
-                        value,
-                        other -> document.apply(with(map, key, other)),
-                        all);
+                collect(child, value, other -> document.apply(with(map, key, other)), all);
             });
         } else if (node instanceof List<?> list) {
             for (int i = 0; i < list.size(); i++) {

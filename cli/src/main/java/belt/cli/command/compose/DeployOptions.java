@@ -1,9 +1,9 @@
 package belt.cli.command.compose;
 
-import belt.cli.command.PlanHeading;
 import belt.cli.command.Call;
 import belt.cli.command.Globals;
 import belt.cli.command.Opt;
+import belt.cli.command.PlanHeading;
 import belt.cli.command.Spec;
 import belt.cli.problem.CliProblem;
 import belt.client.ClusterClient;
@@ -104,7 +104,7 @@ final class DeployOptions {
                             compose,
                             call.has(registryAuth));
             PlanHeading.show(call, compose, application.spec().services().values());
-manager = connection.await();
+            manager = connection.await();
         }
         if (call.has(build)) {
             application = application.withSpec(PublishedImages.ignore(application.spec()));

@@ -1,11 +1,10 @@
 package belt.cli.command.compose;
 
-import belt.cli.command.ClusterFiles;
 import belt.cli.command.Call;
+import belt.cli.command.ClusterFiles;
 import belt.cli.command.Globals;
 import belt.cli.problem.CliProblem;
 import belt.core.BeltException;
-import belt.operations.up.clusterfile.ClusterFileReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

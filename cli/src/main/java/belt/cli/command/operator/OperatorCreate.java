@@ -30,7 +30,8 @@ final class OperatorCreate implements Command {
 
     static final Opt<Boolean> PRINT_CREDENTIAL =
             Opt.flag("--print-credential")
-                    .help("print a secret for belt use --import or BELT_CREDENTIAL, instead of creating a directory");
+                    .help(
+                            "print a secret for belt use --import or BELT_CREDENTIAL, instead of creating a directory");
 
     private final Opt<OperatorRole> role =
             Opt.of("--role", "ROLE", text -> Globals.choice(OperatorRole.values(), text))
@@ -87,8 +88,7 @@ final class OperatorCreate implements Command {
             throw new BeltException.InvalidInput(
                     RequestProblem.BAD_VALUE, "--days must be at least 1, not " + valid);
         }
-        if (call.has(PRINT_CREDENTIAL)
-                && operator.role() == OperatorRole.METRICS) {
+        if (call.has(PRINT_CREDENTIAL) && operator.role() == OperatorRole.METRICS) {
             throw new BeltException.InvalidInput(
                     RequestProblem.BAD_VALUE,
                     "--print-credential supports only the admin, deploy and read roles, not "
@@ -119,7 +119,8 @@ final class OperatorCreate implements Command {
                     if (call.has(PRINT_CREDENTIAL)) {
                         String credential =
                                 operators
-                                        .createCredential(operator, Duration.ofDays(valid), lock).reveal();
+                                        .createCredential(operator, Duration.ofDays(valid), lock)
+                                        .reveal();
                         call.out()
                                 .result(
                                         Result.of("operator", name, outcome)

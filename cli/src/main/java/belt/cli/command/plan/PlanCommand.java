@@ -1,6 +1,5 @@
 package belt.cli.command.plan;
 
-import java.util.ArrayList;
 import belt.cli.command.Call;
 import belt.cli.command.Command;
 import belt.cli.command.CommandRunner;
@@ -12,6 +11,7 @@ import belt.cli.command.Spec;
 import belt.core.BeltException;
 import belt.operations.workspace.state.SecretWords;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -49,7 +49,8 @@ final class PlanCommand implements Command {
     public int run(Call call) {
         List<String> words = call.arguments();
         // These options limit what the command changes, so they are saved with it.
-        List<String> limited = PlannedCommand.withOptions(
+        List<String> limited =
+                PlannedCommand.withOptions(
                         call,
                         words.size() > 1 && words.getFirst().equals("belt")
                                 ? words.subList(1, words.size())
@@ -58,7 +59,8 @@ final class PlanCommand implements Command {
                         Globals.CANARY,
                         Globals.MAX_FAIL);
         var command = new ArrayList<String>();
-        call.find(Globals.ENVIRONMENT).ifPresent(name -> command.addAll(List.of(Globals.ENVIRONMENT.longName(), name)));
+        call.find(Globals.ENVIRONMENT)
+                .ifPresent(name -> command.addAll(List.of(Globals.ENVIRONMENT.longName(), name)));
         command.addAll(limited);
         boolean kept = call.find(save).isPresent();
         if (kept && !SecretWords.redacted(command).equals(command)) {

@@ -1,6 +1,5 @@
 package belt.cli.command.plan;
 
-import java.util.Optional;
 import belt.cli.command.Call;
 import belt.cli.command.Globals;
 import belt.cli.command.Opt;
@@ -10,6 +9,7 @@ import belt.cli.problem.CliProblem;
 import belt.core.BeltException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /// The command line that `belt plan` or `belt apply` runs.
 ///
@@ -17,7 +17,9 @@ import java.util.List;
 public record PlannedCommand(Spec spec, Values values) {
     /// Whether the command leaves the choice of the cluster to its caller.
     boolean usesCurrentCluster() {
-        return spec.target().usesCurrentCluster() && !values.given(Globals.CONTEXT) && !values.given(Globals.ENVIRONMENT);
+        return spec.target().usesCurrentCluster()
+                && !values.given(Globals.CONTEXT)
+                && !values.given(Globals.ENVIRONMENT);
     }
 
     /// @throws BeltException.InvalidInput if the command's options would override those of `plan` or `apply`
@@ -29,7 +31,13 @@ public record PlannedCommand(Spec spec, Values values) {
         Optional<String> own = values.find(Globals.ENVIRONMENT);
         Optional<String> selected = caller.find(Globals.ENVIRONMENT);
         if (own.isPresent() && selected.isPresent() && !own.equals(selected)) {
-            throw new BeltException.InvalidInput(CliProblem.OTHER_ENVIRONMENT, "the plan is for environment " + own.get() + ", but " + selected.get() + " is selected")
+            throw new BeltException.InvalidInput(
+                            CliProblem.OTHER_ENVIRONMENT,
+                            "the plan is for environment "
+                                    + own.get()
+                                    + ", but "
+                                    + selected.get()
+                                    + " is selected")
                     .withDetail("nothing was changed");
         }
         if (values.given(Globals.PLAN) && !values.find(Globals.PLAN).orElseThrow()) {

@@ -1,6 +1,5 @@
 package belt.cli.command.stack;
 
-import belt.operations.workspace.invocation.ProjectSettings;
 import belt.cli.command.Call;
 import belt.cli.command.Opt;
 import belt.core.BeltException;
@@ -8,6 +7,7 @@ import belt.operations.applications.compose.Compose;
 import belt.operations.applications.compose.ComposeReader;
 import belt.operations.workspace.file.FileProblem;
 import belt.operations.workspace.file.OperatorFile;
+import belt.operations.workspace.invocation.ProjectSettings;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,15 +1,15 @@
 package belt.cli.command.stack;
 
-import belt.operations.applications.compose.Compose;
-import belt.cli.command.PlanHeading;
 import belt.cli.command.Call;
 import belt.cli.command.Command;
 import belt.cli.command.Exit;
 import belt.cli.command.Globals;
 import belt.cli.command.Opt;
+import belt.cli.command.PlanHeading;
 import belt.cli.command.Spec;
 import belt.client.ClusterClient;
 import belt.core.BeltException;
+import belt.operations.applications.compose.Compose;
 import belt.operations.applications.deploy.Application;
 import belt.operations.applications.deploy.DeploymentWait;
 import belt.operations.applications.stack.Leftovers;
@@ -68,11 +68,10 @@ public final class StackDeploy implements Command {
     public int run(Call call) throws InterruptedException {
         String name = stackName(call.argument(0));
         Compose files = compose.read(call);
-Application application = Application.read(
-                        call.io().environment(),
-                        call.out(),
-                        name, files, call.has(registryAuth));
-PlanHeading.show(call, files, application.spec().services().values());
+        Application application =
+                Application.read(
+                        call.io().environment(), call.out(), name, files, call.has(registryAuth));
+        PlanHeading.show(call, files, application.spec().services().values());
         return DeployRun.replanning(call, () -> deploy(call, name, application));
     }
 

@@ -1,13 +1,11 @@
 package belt.cli.command.up;
 
-import belt.operations.workspace.invocation.ProjectSettings;
-import belt.cli.command.PlanHeading;
-import java.util.ArrayList;
 import belt.cli.command.Call;
 import belt.cli.command.Command;
 import belt.cli.command.DeletedData;
 import belt.cli.command.Execution;
 import belt.cli.command.Exit;
+import belt.cli.command.PlanHeading;
 import belt.cli.command.PromptRecheck;
 import belt.cli.command.Spec;
 import belt.core.Words;
@@ -20,10 +18,12 @@ import belt.operations.up.UpWiring;
 import belt.operations.up.clusterfile.ClusterFile;
 import belt.operations.workspace.WorkspaceWiring;
 import belt.operations.workspace.cluster.ClusterContext;
+import belt.operations.workspace.invocation.ProjectSettings;
 import belt.operations.workspace.invocation.Risk;
 import belt.operations.workspace.state.PipelineCredential;
 import belt.operations.workspace.state.Workspace;
 import belt.provider.Machine;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
@@ -90,7 +90,12 @@ final class Down implements Command {
                                                 + file.name()
                                                 + " and its "
                                                 + Words.count(machines.size(), "machine")
-                                                + ", including all data" + (environments.size() > 1 ? " of the environments " + String.join(", ", environments) : "") + "?",
+                                                + ", including all data"
+                                                + (environments.size() > 1
+                                                        ? " of the environments "
+                                                                + String.join(", ", environments)
+                                                        : "")
+                                                + "?",
                                         Risk.DATA_LOSS))
                 .checking(recheck::requireUnchanged)
                 .locking(clusterContext, FileArgument.holder(call))

@@ -1,8 +1,8 @@
 package belt.cli.command.up;
 
-import belt.cli.command.EnvironmentSelection;
-import belt.cli.command.ClusterFiles;
 import belt.cli.command.Call;
+import belt.cli.command.ClusterFiles;
+import belt.cli.command.EnvironmentSelection;
 import belt.cli.command.Globals;
 import belt.cli.command.PlanInputs;
 import belt.core.BeltException;
@@ -29,8 +29,7 @@ final class FileArgument {
     }
 
     private static Path inFolder(Call call, Path folder) {
-        return ClusterFiles.findIn(folder)
-                .orElseThrow(() -> missing(call, folder));
+        return ClusterFiles.findIn(folder).orElseThrow(() -> missing(call, folder));
     }
 
     private static BeltException missing(Call call, Path folder) {
@@ -88,7 +87,11 @@ final class FileArgument {
 
     private static ClusterFile read(Call call, Path file, int maxNames) {
         PlanInputs.addFile(file);
-        ClusterFile read = ClusterFileReader.read(EnvironmentSelection.choose(call, ClusterFiles.read(call, file)), maxNames, call.io().env());
+        ClusterFile read =
+                ClusterFileReader.read(
+                        EnvironmentSelection.choose(call, ClusterFiles.read(call, file)),
+                        maxNames,
+                        call.io().env());
         if (read.source().templated()) {
             PlanInputs.add(read.source().rendered().data(true));
         }

@@ -1,19 +1,19 @@
 package belt.cli.command.up;
 
-import belt.operations.up.clusterfile.ClusterTemplate;
-import belt.core.NodePattern;
-import belt.cli.command.ClusterFiles;
 import belt.cli.command.Call;
+import belt.cli.command.ClusterFiles;
 import belt.cli.command.Globals;
 import belt.cli.command.UnusedOptions;
 import belt.cli.output.Yaml;
 import belt.core.BeltException;
 import belt.core.FileFailure;
+import belt.core.NodePattern;
 import belt.operations.applications.compose.Compose;
 import belt.operations.applications.compose.ComposeFiles;
 import belt.operations.applications.compose.ProjectReader;
 import belt.operations.up.clusterfile.ClusterFile;
 import belt.operations.up.clusterfile.ClusterFileReader;
+import belt.operations.up.clusterfile.ClusterTemplate;
 import belt.operations.up.schema.EditorSchemas;
 import belt.operations.workspace.file.FileProblem;
 import belt.operations.workspace.invocation.Environment;
@@ -37,7 +37,8 @@ final class StarterFile {
     /// @return empty if there is nothing to offer; with `--plan`, the file that would be written
     static Optional<ClusterFile> offer(Call call, StarterOptions options) {
         Path directory = call.io().path(call.arguments().isEmpty() ? "." : call.argument(0));
-        if (!Files.isDirectory(directory) || call.find(Globals.ENVIRONMENT).isPresent()
+        if (!Files.isDirectory(directory)
+                || call.find(Globals.ENVIRONMENT).isPresent()
                 || ClusterFiles.findIn(directory).isPresent()) {
             return Optional.empty();
         }
@@ -73,10 +74,15 @@ final class StarterFile {
                         + Yaml.text(Map.of("provider", machine.destination().provider().name()))
                         + "machines:\n"
                         + machine.yaml().replace("$", "$$").indent(2)
-+ (machine.yaml().contains("$") ? "variables: {}\n" : "")
+                        + (machine.yaml().contains("$") ? "variables: {}\n" : "")
                         + (project.isPresent() ? "project: .\n" : "");
         Path path = directory.resolve("belt.yaml");
-        ClusterFile file = ClusterFileReader.read(new ClusterTemplate(path.toString(), text, environment::deploymentVariable).instance(), NodePattern.LIMIT, Map.of());
+        ClusterFile file =
+                ClusterFileReader.read(
+                        new ClusterTemplate(path.toString(), text, environment::deploymentVariable)
+                                .instance(),
+                        NodePattern.LIMIT,
+                        Map.of());
         String introduction =
                 project.isPresent()
                         ? "This directory has a Compose file but no belt.yaml. The following belt.yaml runs the project on "

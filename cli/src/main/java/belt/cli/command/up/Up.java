@@ -1,6 +1,5 @@
 package belt.cli.command.up;
 
-import belt.cli.command.PlanHeading;
 import belt.cli.command.Call;
 import belt.cli.command.Command;
 import belt.cli.command.Exit;
@@ -8,6 +7,7 @@ import belt.cli.command.Globals;
 import belt.cli.command.LockedRun;
 import belt.cli.command.LockoutWatch;
 import belt.cli.command.Opt;
+import belt.cli.command.PlanHeading;
 import belt.cli.command.Spec;
 import belt.cli.command.UnusedOptions;
 import belt.core.BeltException;
@@ -42,8 +42,13 @@ final class Up implements Command {
                     .help(
                             "send your registry credentials to the nodes for images in Compose files");
 
-    private final Opt<Boolean> render = Opt.flag("--render").help("print the cluster file with its template and variables resolved, and exit");
-    private final Opt<Boolean> showSecrets = Opt.flag("--show-secrets").help("with --render, include the values that may be secrets");
+    private final Opt<Boolean> render =
+            Opt.flag("--render")
+                    .help(
+                            "print the cluster file with its template and variables resolved, and exit");
+    private final Opt<Boolean> showSecrets =
+            Opt.flag("--show-secrets")
+                    .help("with --render, include the values that may be secrets");
 
     private final StarterOptions starter = new StarterOptions();
     private final UpRounds.PlanExecutor executor;
@@ -82,7 +87,10 @@ final class Up implements Command {
     @Override
     public int run(Call call) throws InterruptedException {
         if (call.given(render) && call.has(render)) {
-            call.out().document(FileArgument.read(call).source().rendered().data(call.has(showSecrets)), "yaml");
+            call.out()
+                    .document(
+                            FileArgument.read(call).source().rendered().data(call.has(showSecrets)),
+                            "yaml");
             return Exit.DONE;
         }
         UnusedOptions.rejectLimits(call); // before belt.yaml is written
@@ -98,14 +106,15 @@ final class Up implements Command {
         }
         UnusedOptions.requireKnownHost(call);
         PlanHeading.showEnvironment(call, file.source().project().environment());
-List<ProviderType> needs = FileProviders.of(call, file);
+        List<ProviderType> needs = FileProviders.of(call, file);
         ComposePart compose =
                 ComposePart.of(
                         call.invocation().environment(),
                         call.invocation().out(),
                         file,
                         call.has(registryAuth));
-        PlanHeading.show(call, file.source().project(), compose.findCompose(), compose.definedServices());
+        PlanHeading.show(
+                call, file.source().project(), compose.findCompose(), compose.definedServices());
 
         boolean fresh = !call.workspace().clusters().contains(file.name());
         ClusterState existing = fresh ? null : call.workspace().require(file.name());

@@ -8,7 +8,6 @@ import belt.model.health.AlertReceiver;
 import belt.operations.access.api.Apis;
 import belt.operations.up.clusterfile.AlertEntry;
 import belt.operations.up.clusterfile.ClusterFile;
-import belt.operations.workspace.invocation.Environment;
 import belt.operations.workspace.invocation.Reporter;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,7 +39,8 @@ record AlertsPart(Apis apis, Reporter out) {
                     entry.variable().isEmpty()
                             ? Optional.of(entry.url())
                             : entry.variable()
-                                    .flatMap(file.source().credentials()).filter(value -> !value.isEmpty())
+                                    .flatMap(file.source().credentials())
+                                    .filter(value -> !value.isEmpty())
                                     .map(String::strip)
                                     .map(Secret::of);
             if (url.isEmpty() && current != null && current.format() == entry.format()) {

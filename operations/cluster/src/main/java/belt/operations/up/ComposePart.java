@@ -1,11 +1,9 @@
 package belt.operations.up;
 
-import belt.core.StackLabel;
-import belt.operations.applications.stack.merge.Reconciler;
-import belt.operations.workspace.invocation.ProjectSettings;
 import belt.client.ClusterClient;
 import belt.client.PublishedPort;
 import belt.core.BeltException;
+import belt.core.StackLabel;
 import belt.model.ServiceSpec;
 import belt.model.image.ClusterImage;
 import belt.model.route.Route;
@@ -26,6 +24,7 @@ import belt.operations.applications.stack.StackChecks;
 import belt.operations.applications.stack.StackSpec;
 import belt.operations.applications.stack.image.ImageLogins;
 import belt.operations.applications.stack.image.Images;
+import belt.operations.applications.stack.merge.Reconciler;
 import belt.operations.applications.stack.merge.SpecHash;
 import belt.operations.applications.stack.plan.StackPlan;
 import belt.operations.applications.stack.planner.StackPlanner;
@@ -34,6 +33,7 @@ import belt.operations.up.clusterfile.DnsEntry;
 import belt.operations.workspace.cluster.HelloSource;
 import belt.operations.workspace.file.FileProblem;
 import belt.operations.workspace.invocation.Environment;
+import belt.operations.workspace.invocation.ProjectSettings;
 import belt.operations.workspace.invocation.Reporter;
 import belt.operations.workspace.plan.PlannedChange;
 import java.util.ArrayList;
@@ -51,18 +51,22 @@ import java.util.stream.Stream;
 /// Where the file names none any more, what `up` made for the former ones is removed.
 public final class ComposePart {
     /// The label of the objects that `belt up` deployed for an environment.
-private static final String ENVIRONMENT_MARK = Reconciler.MARKS + "environment";
+    private static final String ENVIRONMENT_MARK = Reconciler.MARKS + "environment";
 
-private final ClusterFile file;
+    private final ClusterFile file;
     private final Optional<StackSpec> spec;
     private final Optional<Application> application;
-private final Optional<Compose> compose;
+    private final Optional<Compose> compose;
 
     /// Whether the stack is named after its directory, which can change unintentionally.
     private final boolean unnamed;
 
-    private ComposePart(ClusterFile file, Optional<Compose> compose, Optional<Application> application, boolean unnamed) {
-this.compose = compose;
+    private ComposePart(
+            ClusterFile file,
+            Optional<Compose> compose,
+            Optional<Application> application,
+            boolean unnamed) {
+        this.compose = compose;
         this.file = file;
         this.application = application;
         this.spec = application.map(Application::spec);
@@ -74,9 +78,10 @@ this.compose = compose;
     /// @param registryAuth whether nodes pull images with what `docker login` keeps here
     /// @throws BeltException.InvalidInput if one is wrong, or wants a port that the cluster's file gives to a service of its own
     public static ComposePart of(
-            Environment operator, Reporter out, ClusterFile file, boolean registryAuth) throws InterruptedException {
-ProjectSettings settings = file.source().project();
-Environment environment = operator.withProject(settings);
+            Environment operator, Reporter out, ClusterFile file, boolean registryAuth)
+            throws InterruptedException {
+        ProjectSettings settings = file.source().project();
+        Environment environment = operator.withProject(settings);
         Optional<ProjectReader> project =
                 findProject(environment, file).map(found -> new ProjectReader(found, environment));
         Optional<Compose> files =
@@ -98,17 +103,24 @@ Environment environment = operator.withProject(settings);
                 Application.read(
                                 environment,
                                 out,
-                                Stream.of(settings.name(), compose.name(), file.name()).filter(name -> !name.isEmpty()).findFirst().orElseThrow(),
+                                Stream.of(settings.name(), compose.name(), file.name())
+                                        .filter(name -> !name.isEmpty())
+                                        .findFirst()
+                                        .orElseThrow(),
                                 compose,
                                 registryAuth)
                         .withRestarts(Application.Restarts.WITH_CHANGES);
         if (!settings.environment().isEmpty()) {
-            application = application.withSpec(application.spec().withLabel(ENVIRONMENT_MARK, settings.environment()));
+            application =
+                    application.withSpec(
+                            application.spec().withLabel(ENVIRONMENT_MARK, settings.environment()));
         }
         refuseSharedPorts(file, application.spec());
         application.spec().requireWildcardZones(() -> file.dns().map(DnsEntry::settings));
         return new ComposePart(
-                file, files, Optional.of(application),
+                file,
+                files,
+                Optional.of(application),
                 project.filter(reader -> reader.findExplicitName().isEmpty()).isPresent());
     }
 
@@ -121,11 +133,11 @@ Environment environment = operator.withProject(settings);
     }
 
     /// The content of the Compose files.
-public Optional<Compose> findCompose() {
-return compose;
-}
+    public Optional<Compose> findCompose() {
+        return compose;
+    }
 
-/// The credentials with which nodes pull the stack's images.
+    /// The credentials with which nodes pull the stack's images.
     ImageLogins logins() {
         return application.map(Application::logins).orElse(ImageLogins.NONE);
     }
@@ -272,12 +284,15 @@ return compose;
 
     /// Whether a service is removed if its stack is not the file's. With environments, such a stack may be that of another branch.
     private boolean isRemovable(Map<String, String> labels) {
-        return labels.containsKey(StackSpec.UP_MARK) && !labels.containsKey(ENVIRONMENT_MARK) && !hasEnvironment();
+        return labels.containsKey(StackSpec.UP_MARK)
+                && !labels.containsKey(ENVIRONMENT_MARK)
+                && !hasEnvironment();
     }
 
     /// Whether a service may belong to another environment on this cluster.
     boolean isNeighbor(String service, Map<String, String> labels) {
-        return !isOurs(service, labels) && labels.containsKey(hasEnvironment() ? StackLabel.NAME : StackSpec.UP_MARK);
+        return !isOurs(service, labels)
+                && labels.containsKey(hasEnvironment() ? StackLabel.NAME : StackSpec.UP_MARK);
     }
 
     private boolean isOurs(String service, Map<String, String> labels) {
@@ -315,7 +330,9 @@ return compose;
         LiveStack live = LiveStack.of(manager);
         String name = spec.map(StackSpec::name).orElse("");
         var plans = new ArrayList<>(StackPlan.abandoned(live, name));
-        plans.removeIf(plan -> live.of(plan.stack()).services().stream().anyMatch(each -> isNeighbor(each.name(), each.labels())));
+        plans.removeIf(plan ->
+                live.of(plan.stack()).services().stream()
+                        .anyMatch(each -> isNeighbor(each.name(), each.labels())));
         if (spec.isPresent()) {
             if (unnamed) {
                 if (!plans.isEmpty()) {

@@ -6,7 +6,6 @@ import belt.model.dns.DnsStatus;
 import belt.operations.access.api.Apis;
 import belt.operations.up.clusterfile.ClusterFile;
 import belt.operations.up.clusterfile.DnsEntry;
-import belt.operations.workspace.invocation.Environment;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,9 +1,7 @@
 package belt.operations.up;
 
-import belt.client.ServiceSummary;
-import java.util.HashSet;
-import java.util.Collection;
 import belt.client.PublishedPort;
+import belt.client.ServiceSummary;
 import belt.operations.access.api.Apis;
 import belt.operations.applications.deploy.PortRules;
 import belt.operations.applications.stack.StackSpec;
@@ -20,7 +18,9 @@ import belt.provider.ClusterRules;
 import belt.provider.FirewallRule;
 import belt.provider.FirewallRule.Protocol;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -66,8 +66,13 @@ record FileRules(
         all.addAll(newSites(steps));
         if (!UpPlanner.isOutOfSight(file, currentState)) {
             var own = new HashMap<>(currentState.services());
-            boolean shared = own.entrySet().removeIf(each -> compose.isNeighbor(each.getKey(), each.getValue().live().labels()));
-            List<UpStep> ports = ports(currentState.services().isEmpty() ? Live.NONE : live(shared));
+            boolean shared =
+                    own.entrySet()
+                            .removeIf(each ->
+                                    compose.isNeighbor(
+                                            each.getKey(), each.getValue().live().labels()));
+            List<UpStep> ports =
+                    ports(currentState.services().isEmpty() ? Live.NONE : live(shared));
             // The folder of another role does not know the rules that admins have set since.
             if (!lacksRole() || changesPorts(compose.publicPorts(), own.values())) {
                 all.addAll(ports);
@@ -83,11 +88,13 @@ record FileRules(
 
     /// Whether the files publish other ports than their services do now.
     static boolean changesPorts(
-            Map<String, List<PublishedPort>> wanted, Collection<CurrentState.PresentService> present) {
+            Map<String, List<PublishedPort>> wanted,
+            Collection<CurrentState.PresentService> present) {
         return !keys(wanted.values().stream())
                 .equals(
                         keys(
-                                present.stream().map(CurrentState.PresentService::live)
+                                present.stream()
+                                        .map(CurrentState.PresentService::live)
                                         .filter(spec ->
                                                 wanted.containsKey(spec.name())
                                                         || spec.labels()
@@ -144,8 +151,7 @@ record FileRules(
         openChosenPorts(provider, live(compose.hasEnvironment()));
     }
 
-    void openChosenPorts(String provider, Live live)
-            throws InterruptedException {
+    void openChosenPorts(String provider, Live live) throws InterruptedException {
         RuleChange change = kept.set(provider, Purpose.PUBLISHED, wanted(provider, live));
         if (!change.isEmpty()) {
             out.say(change.planned().line());
@@ -194,13 +200,18 @@ record FileRules(
     /// @param shared whether other environments may be deployed
     private Live live(boolean shared) throws InterruptedException {
         if (providers().isEmpty()
-                || (!shared && unchosen(Map.of()).isEmpty() && providers().stream().noneMatch(portRules()::hasDeploymentRules))) {
+                || (!shared
+                        && unchosen(Map.of()).isEmpty()
+                        && providers().stream().noneMatch(portRules()::hasDeploymentRules))) {
             return Live.NONE;
         }
         List<ServiceSummary> services = apis.manager().client().services().list();
         return new Live(
                 PortRules.published(services),
-                services.stream().filter(each -> compose.isNeighbor(each.name(), each.labels())).map(ServiceSummary::name).collect(Collectors.toSet()));
+                services.stream()
+                        .filter(each -> compose.isNeighbor(each.name(), each.labels()))
+                        .map(ServiceSummary::name)
+                        .collect(Collectors.toSet()));
     }
 
     /// Also those whose machines the file does not name: the mesh answers on every node.
@@ -219,7 +230,9 @@ record FileRules(
         compose.allServices().forEach(others::remove);
         var open = new LinkedHashMap<>(numbered(live.ports()));
         for (String service : live.neighbors()) {
-            open.put(service, portRules().openedForFile(provider, others.getOrDefault(service, List.of())));
+            open.put(
+                    service,
+                    portRules().openedForFile(provider, others.getOrDefault(service, List.of())));
         }
         var rules = new ArrayList<>(portRules().forFile(provider, open, others));
         file.services().stream()

@@ -109,7 +109,9 @@ record FixedSettings(
         var members = new ArrayList<Member>();
         for (ClusterFile.Machines group : file.machines()) {
             ProviderType type = types.apply(group.provider());
-            for (int i = 0; i < group.names().size() && !autoscaled.contains(group.names().get(i)); i++) {
+            for (int i = 0;
+                    i < group.names().size() && !autoscaled.contains(group.names().get(i));
+                    i++) {
                 Machine machine = machines.get(group.names().get(i));
                 if (machine != null && machine.provider().equals(group.provider())) {
                     members.add(

@@ -88,12 +88,16 @@ class FileRulesTest {
     void anotherEnvironmentKeepsItsOpenPortsAndGetsNoOthers() throws InterruptedException {
         world.create(AWS, EAST, "a");
         up(AWS, "'80:80'");
-        var other = Map.of("other_web", List.of(PublishedPort.parse("80:80"), PublishedPort.parse("5432:5432")));
+        var other =
+                Map.of(
+                        "other_web",
+                        List.of(PublishedPort.parse("80:80"), PublishedPort.parse("5432:5432")));
         FileRules rules = rules(AWS, "'8080:80'", "");
 
         assertThat(lines(rules.ports(new FileRules.Live(other, other.keySet()))))
                 .containsExactly("+ firewall aws  open 8080/tcp to everybody");
-        assertThat(lines(rules.ports(new FileRules.Live(other, Set.of()))).toString()).contains("close 80/tcp");
+        assertThat(lines(rules.ports(new FileRules.Live(other, Set.of()))).toString())
+                .contains("close 80/tcp");
     }
 
     @Test
@@ -187,7 +191,10 @@ class FileRulesTest {
                 .contains(
                         "warning: port 22/tcp of demo_app stays closed at aws: the nodes use it themselves");
         world.create(AWS, EAST, "a");
-        var live = new FileRules.Live(Map.of("demo_app", List.of(new PublishedPort(30_000, 80, "tcp", false))), Set.of());
+        var live =
+                new FileRules.Live(
+                        Map.of("demo_app", List.of(new PublishedPort(30_000, 80, "tcp", false))),
+                        Set.of());
         rules.openChosenPorts(AWS, live);
         assertThat(world.ec2Rules(EAST))
                 .filteredOn(rule -> rule.endsWith("::/0"))
@@ -354,7 +361,8 @@ class FileRulesTest {
         assertThat(world.ec2Rules(EAST))
                 .filteredOn(rule -> !before.contains(rule))
                 .containsExactlyInAnyOrder("tcp 8080 from 0.0.0.0/0", "tcp 8080 from ::/0");
-        assertThat(rules(AWS, "'80:80'", "").ports(new FileRules.Live(deployed, Set.of()))).isEmpty();
+        assertThat(rules(AWS, "'80:80'", "").ports(new FileRules.Live(deployed, Set.of())))
+                .isEmpty();
         deploy(true, false, "8080:80");
         assertThat(world.said).isEmpty();
 

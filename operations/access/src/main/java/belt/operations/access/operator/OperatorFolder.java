@@ -1,19 +1,19 @@
 package belt.operations.access.operator;
 
-import belt.operations.workspace.state.PipelineCredential;
-import java.util.Base64;
 import belt.core.Secret;
 import belt.operations.access.mirror.MirroredFolder;
 import belt.operations.workspace.cluster.ClusterSites;
 import belt.operations.workspace.cluster.LentKeys;
 import belt.operations.workspace.cluster.TranslatedServers;
 import belt.operations.workspace.state.ClusterState;
+import belt.operations.workspace.state.PipelineCredential;
 import belt.operations.workspace.state.Workspace;
 import belt.provision.ssh.key.SshKeyPair;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -72,7 +72,9 @@ public final class OperatorFolder {
     /// What {@link #writeForAdmin} writes beside the certificates, for a credential.
     PipelineCredential.Admin packForAdmin(SshKeyPair key) {
         return new PipelineCredential.Admin(
-                Base64.getEncoder().encodeToString(mirrored.get().forAdmin().pack().toArray()), key.privateKey(), key.publicLine());
+                Base64.getEncoder().encodeToString(mirrored.get().forAdmin().pack().toArray()),
+                key.privateKey(),
+                key.publicLine());
     }
 
     /// Nothing of an earlier role stays. A folder with the disks of local machines is not removed, and then refused.

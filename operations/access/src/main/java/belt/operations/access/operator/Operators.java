@@ -144,16 +144,23 @@ public final class Operators {
         return new Made(folder.path(), folder.certificates());
     }
 
-    private Issued issueAdmin(Operator operator, SshKeyPair key, Supplier<Issued> issuer, Exclusive lock, Exclusive.Action delivery) throws InterruptedException {
+    private Issued issueAdmin(
+            Operator operator,
+            SshKeyPair key,
+            Supplier<Issued> issuer,
+            Exclusive lock,
+            Exclusive.Action delivery)
+            throws InterruptedException {
         return lock.get(() -> {
             Issued issued = issuer.get();
             cluster.markShared();
-            new AdminKeys(cluster).add(
-                    AdminKeys.Key.of(
-                            OperatorRegistry.serial(issued.certificate()),
-                            operator.name(),
-                            issued.certificate().getNotAfter().toInstant(),
-                            key.publicLine()));
+            new AdminKeys(cluster)
+                    .add(
+                            AdminKeys.Key.of(
+                                    OperatorRegistry.serial(issued.certificate()),
+                                    operator.name(),
+                                    issued.certificate().getNotAfter().toInstant(),
+                                    key.publicLine()));
             delivery.run();
             return issued;
         });
@@ -175,7 +182,8 @@ public final class Operators {
     }
 
     /// Issues a certificate as a credential, and writes none of its keys to a file. The operator's earlier ones stay valid.
-    public Secret createCredential(Operator operator, Duration validity, Exclusive lock) throws InterruptedException {
+    public Secret createCredential(Operator operator, Duration validity, Exclusive lock)
+            throws InterruptedException {
         checkName(operator.name());
         MachineNodes nodes = MachineNodes.of(cluster, manager.nodes().list());
         Set<String> managers =
@@ -204,12 +212,25 @@ public final class Operators {
             return credential(machines, registry.issue(operator, validity)).encode();
         }
         SshKeyPair key = SshKeyPair.generate(operator.name());
-        Issued admin = issueAdmin(operator, key, () -> registry.issue(operator, validity), lock, () -> deliverKey(operator));
-        return credential(machines, admin).withAdmin(folders.apply(operator.name()).packForAdmin(key)).encode();
+        Issued admin =
+                issueAdmin(
+                        operator,
+                        key,
+                        () -> registry.issue(operator, validity),
+                        lock,
+                        () -> deliverKey(operator));
+        return credential(machines, admin)
+                .withAdmin(folders.apply(operator.name()).packForAdmin(key))
+                .encode();
     }
 
     private PipelineCredential credential(String machines, Issued issued) {
-        return new PipelineCredential(cluster.name(), machines, issued.text("ca.pem"), issued.text("cert.pem"), Secret.of(issued.text("key.pem")));
+        return new PipelineCredential(
+                cluster.name(),
+                machines,
+                issued.text("ca.pem"),
+                issued.text("cert.pem"),
+                Secret.of(issued.text("key.pem")));
     }
 
     private static List<Machine> running(List<Machine> machines) {

@@ -12,7 +12,7 @@ public enum FileProblem implements ProblemCode {
             "file.ambiguous-dollar",
             "Add the key variables to the cluster file, and double each literal dollar sign"),
     ENVIRONMENT("file.mixed-environments", "Separate the environments as the message describes"),
-CANNOT_RUN("file.cannot-run", "Correct the service at the location shown in the message");
+    CANNOT_RUN("file.cannot-run", "Correct the service at the location shown in the message");
 
     private final String id;
     private final String fix;

@@ -1,8 +1,8 @@
 package belt.operations.workspace.invocation;
 
-import java.util.Map;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 

@@ -1,9 +1,9 @@
 package belt.operations.workspace.invocation;
 
-import belt.operations.workspace.file.FileProblem;
 import belt.core.BeltException;
-import java.util.Collection;
+import belt.operations.workspace.file.FileProblem;
 import java.nio.file.Path;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,14 +17,20 @@ import java.util.Optional;
 /// @param directory empty if the cluster file has no key `project`
 /// @param files the Compose files; empty for the default ones
 public record ProjectSettings(
-        String environment, Map<String, String> neighbors, String name, Optional<Path> directory, List<Path> files, DeclaredVariables variables) {
+        String environment,
+        Map<String, String> neighbors,
+        String name,
+        Optional<Path> directory,
+        List<Path> files,
+        DeclaredVariables variables) {
     public ProjectSettings {
         files = List.copyOf(files);
     }
 
     /// The same variables for another project.
     public ProjectSettings withoutProject() {
-        return new ProjectSettings(environment, neighbors, "", Optional.empty(), List.of(), variables);
+        return new ProjectSettings(
+                environment, neighbors, "", Optional.empty(), List.of(), variables);
     }
 
     /// @param read the files from which a Compose project takes variables
@@ -34,9 +40,12 @@ public record ProjectSettings(
         for (Path file : read) {
             String owner = foreign.get(file.normalize());
             if (owner != null) {
-                throw new BeltException.InvalidInput(FileProblem.ENVIRONMENT,
-                        "%s has the variables of environment %s, but the Compose files of %s read it".formatted(file, owner, environment))
-                        .withDetail("name the file with a variable, as in env_file: ${BELT_ENVIRONMENT}.env");
+                throw new BeltException.InvalidInput(
+                                FileProblem.ENVIRONMENT,
+                                "%s has the variables of environment %s, but the Compose files of %s read it"
+                                        .formatted(file, owner, environment))
+                        .withDetail(
+                                "name the file with a variable, as in env_file: ${BELT_ENVIRONMENT}.env");
             }
         }
     }

@@ -1,8 +1,5 @@
 package belt.operations.workspace.state;
 
-import java.util.Optional;
-import java.util.List;
-import java.util.ArrayList;
 import belt.core.BeltException;
 import belt.core.Secret;
 import belt.core.Sha256;
@@ -14,8 +11,11 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
 import java.util.Base64;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.zip.DeflaterOutputStream;
 import java.util.zip.InflaterInputStream;
 
@@ -27,7 +27,12 @@ import java.util.zip.InflaterInputStream;
 /// @param certificate the operator's, as PEM
 /// @param key its private key, as PEM
 public record PipelineCredential(
-        String cluster, String machines, String ca, String certificate, Secret key, Optional<Admin> admin) {
+        String cluster,
+        String machines,
+        String ca,
+        String certificate,
+        Secret key,
+        Optional<Admin> admin) {
     /// What an admin needs to change machines.
     ///
     /// @param directory the mirrored files without the cluster's keys, packed and in Base64
@@ -35,7 +40,8 @@ public record PipelineCredential(
     public record Admin(String directory, Secret sshKey, String sshPublicKey) {}
 
     /// For the roles below `admin`.
-    public PipelineCredential(String cluster, String machines, String ca, String certificate, Secret key) {
+    public PipelineCredential(
+            String cluster, String machines, String ca, String certificate, Secret key) {
         this(cluster, machines, ca, certificate, key, Optional.empty());
     }
 
@@ -55,12 +61,12 @@ public record PipelineCredential(
     /// Uses only characters that GitLab can mask. The compression's checksum detects a damaged copy.
     public Secret encode() {
         var fields = new ArrayList<>(List.of(cluster, machines, ca, certificate, key.reveal()));
-        admin.ifPresent(each -> fields.addAll(List.of(each.directory(), each.sshKey().reveal(), each.sshPublicKey())));
+        admin.ifPresent(each ->
+                fields.addAll(
+                        List.of(each.directory(), each.sshKey().reveal(), each.sshPublicKey())));
         var bytes = new ByteArrayOutputStream();
         try (var out = new DeflaterOutputStream(bytes)) {
-            out.write(
-                    String.join(SEPARATOR, fields)
-                            .getBytes(StandardCharsets.UTF_8));
+            out.write(String.join(SEPARATOR, fields).getBytes(StandardCharsets.UTF_8));
         } catch (IOException e) {
             throw new BeltException.Bug("cannot write to an array", e);
         }
@@ -92,7 +98,10 @@ public record PipelineCredential(
                         fields[1],
                         fields[2],
                         fields[3],
-                        Secret.of(fields[4]), fields.length >= 8 ? Optional.of(new Admin(fields[5], Secret.of(fields[6]), fields[7])) : Optional.empty());
+                        Secret.of(fields[4]),
+                        fields.length >= 8
+                                ? Optional.of(new Admin(fields[5], Secret.of(fields[6]), fields[7]))
+                                : Optional.empty());
             }
         } catch (IOException | IllegalArgumentException _) {
             // The cause is left out, because it may quote the secret.
@@ -101,15 +110,16 @@ public record PipelineCredential(
     }
 
     private static BeltException invalid(String source, String reason) {
-        return new BeltException.MissingCredentials(
-                        StateProblem.CREDENTIAL, source + " " + reason)
+        return new BeltException.MissingCredentials(StateProblem.CREDENTIAL, source + " " + reason)
                 .withRemedy("belt operator renew NAME --print-credential");
     }
 
     /// A workspace with the public parts, which is created in the cache on first use. Parallel jobs can share it.
     public Workspace workspace(Path cache, Access access) {
         if (admin.isPresent()) {
-            throw new BeltException.InvalidInput(StateProblem.CREDENTIAL, VARIABLE + " has an admin's credential, which needs keys on disk")
+            throw new BeltException.InvalidInput(
+                            StateProblem.CREDENTIAL,
+                            VARIABLE + " has an admin's credential, which needs keys on disk")
                     .withDetail("unset the variable, and import the credential from a file")
                     .withRemedy("belt use --import FILE");
         }
@@ -129,7 +139,13 @@ public record PipelineCredential(
 
     /// The content of `ca.pem`, `cert.pem` and `key.pem`.
     public Map<String, byte[]> certificates() {
-        return Map.of("ca.pem", ca.getBytes(StandardCharsets.US_ASCII), "cert.pem", certificate.getBytes(StandardCharsets.US_ASCII), "key.pem", key.reveal().getBytes(StandardCharsets.US_ASCII));
+        return Map.of(
+                "ca.pem",
+                ca.getBytes(StandardCharsets.US_ASCII),
+                "cert.pem",
+                certificate.getBytes(StandardCharsets.US_ASCII),
+                "key.pem",
+                key.reveal().getBytes(StandardCharsets.US_ASCII));
     }
 
     /// Completes a directory that knows only the managers.
@@ -140,7 +156,8 @@ public record PipelineCredential(
         Machine manager =
                 state.inventory().machines().stream()
                         .findFirst()
-                        .orElseThrow(() -> invalid("the credential", "contains no manager address"));
+                        .orElseThrow(
+                                () -> invalid("the credential", "contains no manager address"));
         state.activate(manager.name());
         state.save(new ClusterConfig(manager.provider(), Map.of()));
     }

@@ -73,7 +73,11 @@ public final class SecretWords {
 
     /// One word: `KEY=VALUE` with the name of a secret loses its value, a join token is removed.
     public static String redacted(String word) {
-        if (word.startsWith(JOIN_TOKEN) || word.matches("(--import=)?" + Pattern.quote(PipelineCredential.PREFIX) + "[A-Za-z0-9+/]{100,}")) {
+        if (word.startsWith(JOIN_TOKEN)
+                || word.matches(
+                        "(--import=)?"
+                                + Pattern.quote(PipelineCredential.PREFIX)
+                                + "[A-Za-z0-9+/]{100,}")) {
             return HIDDEN;
         }
         int equals = word.indexOf('=');

@@ -1,6 +1,5 @@
 package belt.operations.workspace.state;
 
-import java.util.stream.Stream;
 import belt.core.BeltException;
 import belt.core.NaturalOrder;
 import belt.core.Nearest;
@@ -11,6 +10,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// The folder `.belt/`, found upwards from the working directory: which clusters there are and which is in use. Reading
 /// makes nothing; the folder is created with the first cluster.
@@ -112,11 +112,15 @@ public record Workspace(Path folder, Access access, Optional<ClusterStore> store
     }
 
     private boolean isNewClone() {
-        return clusters().isEmpty() && Stream.of("belt.yaml", "belt.yml", "belt.yaml.peb").map(folder::resolveSibling).anyMatch(Files::exists);
+        return clusters().isEmpty()
+                && Stream.of("belt.yaml", "belt.yml", "belt.yaml.peb")
+                        .map(folder::resolveSibling)
+                        .anyMatch(Files::exists);
     }
 
     private static BeltException withImportHint(BeltException problem) {
-        return problem.withDetail("create it with belt up, or, if it exists, ask an admin for the output of belt operator create NAME --print-credential")
+        return problem.withDetail(
+                        "create it with belt up, or, if it exists, ask an admin for the output of belt operator create NAME --print-credential")
                 .withRemedy("belt use --import FILE");
     }
 
@@ -132,9 +136,9 @@ public record Workspace(Path folder, Access access, Optional<ClusterStore> store
         var problem =
                 new BeltException.NotFound(StateProblem.NO_ACTIVE, "there is no active cluster");
         if (isNewClone()) {
-throw withImportHint(problem);
-}
-throw all.isEmpty()
+            throw withImportHint(problem);
+        }
+        throw all.isEmpty()
                 ? problem.withDetail("no clusters found in " + folder)
                         .withRemedy("belt up quickstart")
                 : problem.withDetail("clusters: " + String.join(", ", all))

@@ -144,7 +144,9 @@ public final class ComposeReader {
             boolean strict) {
         boolean stack = behaviour.has(Rule.SWARM_KEYS_ONLY);
         Findings findings = project.findings();
-environment.project().ifPresent(each -> each.requireOwnFiles(findings.variableUse().files()));
+        environment
+                .project()
+                .ifPresent(each -> each.requireOwnFiles(findings.variableUse().files()));
         var content = JsonObject.of(Sections.checked(merged, findings));
         var compose =
                 new Compose(

@@ -99,10 +99,17 @@ public final class ProjectConverter {
 
     private static PrivateFiles privateFiles(Compose compose, Environment environment) {
         return new PrivateFiles(
-                Stream.concat(compose.section("secrets").values().stream()
-                        .filter(secret -> secret.has("file"))
-                        .map(secret -> Path.of(secret.text("file"))),
-                        environment.project().stream().flatMap(project -> project.variables().foreignFiles().keySet().stream()))
+                Stream.concat(
+                                compose.section("secrets").values().stream()
+                                        .filter(secret -> secret.has("file"))
+                                        .map(secret -> Path.of(secret.text("file"))),
+                                environment.project().stream()
+                                        .flatMap(project ->
+                                                project
+                                                        .variables()
+                                                        .foreignFiles()
+                                                        .keySet()
+                                                        .stream()))
                         .toList(),
                 Stream.of(compose.section("services"), compose.inactive())
                         .flatMap(services -> services.values().stream())

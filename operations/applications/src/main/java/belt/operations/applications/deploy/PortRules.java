@@ -85,7 +85,10 @@ public record PortRules(KeptRules kept, Reporter out) {
     /// Those of the ports that `belt up` has opened.
     public List<PublishedPort> openedForFile(String provider, List<PublishedPort> ports) {
         List<PortRange> open = recorded(provider, false);
-        return ports.stream().filter(port -> PortRange.find(port.key()).filter(range -> covers(open, range)).isPresent()).toList();
+        return ports.stream()
+                .filter(port ->
+                        PortRange.find(port.key()).filter(range -> covers(open, range)).isPresent())
+                .toList();
     }
 
     /// The rules after a deployment without the cluster file.

@@ -1,6 +1,5 @@
 package belt.operations.up.clusterfile;
 
-import belt.operations.workspace.invocation.ProjectSettings;
 import belt.model.Availability;
 import belt.model.ServiceSpec;
 import belt.model.kernel.KernelPolicy;
@@ -9,6 +8,7 @@ import belt.operations.applications.stack.merge.Ownership;
 import belt.operations.applications.stack.merge.PartialOwnership;
 import belt.operations.workspace.cluster.MachineLabels;
 import belt.operations.workspace.cluster.PoolRequest;
+import belt.operations.workspace.invocation.ProjectSettings;
 import belt.provision.system.SystemRelease;
 import java.util.HashMap;
 import java.util.List;
@@ -41,7 +41,7 @@ public record ClusterFile(
         GroupRules rules,
         List<AlertEntry> alerts,
         Optional<DnsEntry> dns,
-Source source) {
+        Source source) {
     public ClusterFile {
         alerts = List.copyOf(alerts);
         machines = List.copyOf(machines);
@@ -80,7 +80,9 @@ Source source) {
         return new ClusterFile(
                 name,
                 Stream.concat(
-                                machines.stream().filter(each -> !autoscaled.contains(each.names().getFirst())),
+                                machines.stream()
+                                        .filter(each ->
+                                                !autoscaled.contains(each.names().getFirst())),
                                 groups)
                         .toList(),
                 services,
@@ -90,18 +92,26 @@ Source source) {
                 kernel,
                 pool,
                 rules,
-                alerts, dns, source);
+                alerts,
+                dns,
+                source);
     }
 
     /// The names that the machines of a {@link Group} can have.
     public Set<String> autoscaledNames() {
-        return rules.groups().stream().flatMap(group -> group.machines().names().stream()).collect(Collectors.toSet());
+        return rules.groups().stream()
+                .flatMap(group -> group.machines().names().stream())
+                .collect(Collectors.toSet());
     }
 
     /// @param project what the file says about its Compose project
     /// @param credentials looks up the variables that hold the credentials under `dns` and `alerts`
     /// @param templated whether the file's text alone does not determine its meaning
-    public record Source(ProjectSettings project, Function<String, Optional<String>> credentials, RenderedFile rendered, boolean templated) {}
+    public record Source(
+            ProjectSettings project,
+            Function<String, Optional<String>> credentials,
+            RenderedFile rendered,
+            boolean templated) {}
 
     /// All machine names, in the file's order.
     public List<String> names() {

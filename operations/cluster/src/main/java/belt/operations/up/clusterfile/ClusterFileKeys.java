@@ -1,6 +1,5 @@
 package belt.operations.up.clusterfile;
 
-import java.util.List;
 import belt.model.state.GroupPolicy;
 import belt.operations.workspace.cluster.PoolRequest;
 import belt.operations.workspace.file.Key;
@@ -12,13 +11,14 @@ import belt.operations.workspace.file.ValueType.MapOf;
 import belt.operations.workspace.file.ValueType.OneOf;
 import belt.operations.workspace.file.ValueType.Range;
 import belt.operations.workspace.file.ValueType.Section;
+import java.util.List;
 
 /// Defines the keys of `belt.yaml`. Error messages list the keys of a section in this order.
 public final class ClusterFileKeys {
     public static final String DEFAULT_PROVIDER = "local";
 
     public static final String ENVIRONMENTS = "environments";
-static final String VARIABLES = "variables";
+    static final String VARIABLES = "variables";
     static final String ENV_FILE = "env_file";
     static final String PROJECT_NAME = "project_name";
     static final String COMPOSE_FILES = "compose_files";
@@ -27,7 +27,8 @@ static final String VARIABLES = "variables";
     static final List<String> SOURCES = List.of(VARIABLES, ENV_FILE, ENVIRONMENTS);
 
     /// The keys that other commands than `belt up` follow too.
-    public static final List<String> SETTINGS = List.of(VARIABLES, ENV_FILE, PROJECT_NAME, COMPOSE_FILES, ENVIRONMENTS);
+    public static final List<String> SETTINGS =
+            List.of(VARIABLES, ENV_FILE, PROJECT_NAME, COMPOSE_FILES, ENVIRONMENTS);
 
     /// The keys that tell those commands which cluster and project the settings belong to.
     static final List<String> TARGET = List.of("cluster", "project", "stack", "compose");
@@ -243,12 +244,29 @@ static final String VARIABLES = "variables";
                             "project",
                             Basic.STRING,
                             "Directory of a [Compose project](belt-yaml.md#deploy-a-compose-project) to deploy"),
-                    Key.optional(PROJECT_NAME, Basic.STRING, "Name of the project or stack; overrides `name` in the Compose files"),
-Key.optional(COMPOSE_FILES, STRINGS, "The project's Compose files, instead of the default ones; implies `project: .`"),
-Key.optional(VARIABLES, new MapOf(Basic.ANY), "[Variables](templates.md#variables) for this file and the Compose files"),
-Key.optional(ENV_FILE, STRINGS, "Files to read [variables](templates.md#variables) from, instead of `.env`"),
-Key.optional(ENVIRONMENTS, new MapOf(Basic.ANY), "[Environments](templates.md#environments), by name; each can have any of the other keys"),
-Key.optional( EngineKeys.KEY, ENGINE,
+                    Key.optional(
+                            PROJECT_NAME,
+                            Basic.STRING,
+                            "Name of the project or stack; overrides `name` in the Compose files"),
+                    Key.optional(
+                            COMPOSE_FILES,
+                            STRINGS,
+                            "The project's Compose files, instead of the default ones; implies `project: .`"),
+                    Key.optional(
+                            VARIABLES,
+                            new MapOf(Basic.ANY),
+                            "[Variables](templates.md#variables) for this file and the Compose files"),
+                    Key.optional(
+                            ENV_FILE,
+                            STRINGS,
+                            "Files to read [variables](templates.md#variables) from, instead of `.env`"),
+                    Key.optional(
+                            ENVIRONMENTS,
+                            new MapOf(Basic.ANY),
+                            "[Environments](templates.md#environments), by name; each can have any of the other keys"),
+                    Key.optional(
+                            EngineKeys.KEY,
+                            ENGINE,
                             "[Docker Engine options](belt-yaml.md#docker-engine-options) for all machines"),
                     Key.optional(
                             KernelKeys.KEY,
@@ -275,7 +293,11 @@ Key.optional( EngineKeys.KEY, ENGINE,
 
     /// An entry under `environments`.
     public static final Section ENVIRONMENT =
-            new Section(ROOT.keys().stream().filter(key -> !key.name().equals(ENVIRONMENTS)).map(key -> Key.optional(key.name(), key.type(), key.description())).toList());
+            new Section(
+                    ROOT.keys().stream()
+                            .filter(key -> !key.name().equals(ENVIRONMENTS))
+                            .map(key -> Key.optional(key.name(), key.type(), key.description()))
+                            .toList());
 
     private ClusterFileKeys() {}
 

@@ -1,6 +1,5 @@
 package belt.operations.up.clusterfile;
 
-import java.util.Set;
 import belt.core.BeltException;
 import belt.core.NodePattern;
 import belt.core.ShellWords;
@@ -9,7 +8,6 @@ import belt.core.yaml.YamlProblem;
 import belt.model.Availability;
 import belt.operations.workspace.cluster.PoolRequest;
 import belt.operations.workspace.cluster.Providers;
-import belt.operations.workspace.file.OperatorFile;
 import belt.provision.system.SystemRelease;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -19,6 +17,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -34,14 +33,20 @@ public final class ClusterFileReader {
     }
 
     /// @param label the file's path
-    public static ClusterFile parse(String label, String text, int maxNames, Map<String, String> environment) {
-        return read(new ClusterTemplate(label, text, name -> Optional.ofNullable(environment.get(name))).instance(), maxNames, environment);
+    public static ClusterFile parse(
+            String label, String text, int maxNames, Map<String, String> environment) {
+        return read(
+                new ClusterTemplate(label, text, name -> Optional.ofNullable(environment.get(name)))
+                        .instance(),
+                maxNames,
+                environment);
     }
 
     /// @param maxNames how many names a pattern may make
     /// @param environment may set the default size of a provider
     /// @throws BeltException.InvalidInput if the file says something that cannot be
-    public static ClusterFile read(FileInstance instance, int maxNames, Map<String, String> environment) {
+    public static ClusterFile read(
+            FileInstance instance, int maxNames, Map<String, String> environment) {
         if (!instance.template().isTemplate()) {
             Optional<ClusterFile> plain = findPlain(instance, maxNames, environment);
             if (plain.isPresent()) {
@@ -52,13 +57,19 @@ public final class ClusterFileReader {
     }
 
     /// A file that is valid without interpolation may have been written for belt 0.4.0, and must not change its meaning.
-    private static Optional<ClusterFile> findPlain(FileInstance instance, int maxNames, Map<String, String> environment) {
+    private static Optional<ClusterFile> findPlain(
+            FileInstance instance, int maxNames, Map<String, String> environment) {
         YamlNode root = instance.template().written();
         var dollars = new LiteralDollars(root);
         if (dollars.areVariables()) {
             return Optional.empty();
         }
-        var source = new ClusterFile.Source(instance.plainSettings(), instance::findExported, new RenderedFile(root, Set.of()), false);
+        var source =
+                new ClusterFile.Source(
+                        instance.plainSettings(),
+                        instance::findExported,
+                        new RenderedFile(root, Set.of()),
+                        false);
         ClusterFile file;
         try {
             file = convert(instance.label(), source, maxNames, environment);
@@ -71,7 +82,11 @@ public final class ClusterFileReader {
         return Optional.of(file);
     }
 
-    private static ClusterFile convert(String label, ClusterFile.Source source, int maxNames, Map<String, String> environment) {
+    private static ClusterFile convert(
+            String label,
+            ClusterFile.Source source,
+            int maxNames,
+            Map<String, String> environment) {
         YamlNode root = source.rendered().root();
         if (root instanceof YamlNode.Mapping keys
                 && keys.get("services") != null
@@ -120,7 +135,8 @@ public final class ClusterFileReader {
                         pool(top),
                         GroupKeys.rules(root, top.get(GroupKeys.KEY), groups),
                         AlertEntry.read(top.get(AlertEntry.KEY)),
-                        Optional.ofNullable(top.get(DnsEntry.KEY)).map(DnsEntry::read), source);
+                        Optional.ofNullable(top.get(DnsEntry.KEY)).map(DnsEntry::read),
+                        source);
         if (file.managers() == 0) {
             throw root.require(top, "machines")
                     .bad(YamlProblem.BAD_VALUE, "no machine has the role manager")
@@ -159,7 +175,14 @@ public final class ClusterFileReader {
 
     private static void requireOneApplication(Map<String, YamlNode> top) {
         List<String> given =
-                Stream.of(top.containsKey("project") ? "project" : ClusterFileKeys.COMPOSE_FILES, "stack", "compose").filter(top::containsKey).toList();
+                Stream.of(
+                                top.containsKey("project")
+                                        ? "project"
+                                        : ClusterFileKeys.COMPOSE_FILES,
+                                "stack",
+                                "compose")
+                        .filter(top::containsKey)
+                        .toList();
         if (given.size() > 1) {
             throw part(top, given.getFirst())
                     .bad(
@@ -179,7 +202,9 @@ public final class ClusterFileReader {
     private static Optional<String> project(String label, Map<String, YamlNode> top) {
         return Optional.ofNullable(top.get("project"))
                 .map(each -> each.read(text -> sibling(label, text)))
-                .or(() -> Optional.ofNullable(top.get(ClusterFileKeys.COMPOSE_FILES)).map(_ -> sibling(label, ".")));
+                .or(() ->
+                        Optional.ofNullable(top.get(ClusterFileKeys.COMPOSE_FILES))
+                                .map(_ -> sibling(label, ".")));
     }
 
     private static String sibling(String label, String path) {

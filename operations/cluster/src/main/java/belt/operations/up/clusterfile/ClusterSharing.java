@@ -27,15 +27,21 @@ record ClusterSharing(String cluster, List<FileInstance> members) {
                 throw member.entry()
                         .bad(
                                 FileProblem.ENVIRONMENT,
-                                subject() + ", so " + member.environment() + " needs its own project_name")
+                                subject()
+                                        + ", so "
+                                        + member.environment()
+                                        + " needs its own project_name")
                         .withDetail(
                                 "give each a different project_name, or its own cluster; a project that is deployed must keep its name");
             }
             for (String key : ClusterFileKeys.ENVIRONMENT.names()) {
                 if (ClusterFileKeys.describesCluster(key) && !agreeOn(each -> each.key(key))) {
                     throw member.entry()
-                            .bad(FileProblem.ENVIRONMENT, subject() + ", so they cannot differ in " + key)
-                            .withDetail("set it at the top of the file, or give each its own cluster");
+                            .bad(
+                                    FileProblem.ENVIRONMENT,
+                                    subject() + ", so they cannot differ in " + key)
+                            .withDetail(
+                                    "set it at the top of the file, or give each its own cluster");
                 }
             }
         }
@@ -56,7 +62,9 @@ record ClusterSharing(String cluster, List<FileInstance> members) {
             }
             throw new BeltException.InvalidInput(
                             FileProblem.ENVIRONMENT,
-                            subject() + ", so it cannot depend on an environment's variable " + name)
+                            subject()
+                                    + ", so it cannot depend on an environment's variable "
+                                    + name)
                     .withDetail(
                             "define the variable only at the top of the file, or move what uses it to a Compose file");
         };

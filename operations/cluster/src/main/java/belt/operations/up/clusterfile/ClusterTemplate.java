@@ -1,14 +1,14 @@
 package belt.operations.up.clusterfile;
 
-import belt.core.yaml.YamlProblem;
-import java.util.Map;
 import belt.core.yaml.YamlExpansion;
 import belt.core.yaml.YamlNode;
 import belt.core.yaml.YamlNode.Mapping;
+import belt.core.yaml.YamlProblem;
 import belt.operations.workspace.file.OperatorFile;
 import belt.templates.YamlTemplate;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -19,9 +19,11 @@ public final class ClusterTemplate {
     public static final List<String> NAMES =
             List.of("belt.yaml", "belt.yml", "belt.yaml.peb", "belt.yml.peb");
 
-    private static final List<String> HEADER = Stream.concat(ClusterFileKeys.SETTINGS.stream(), ClusterFileKeys.TARGET.stream()).toList();
+    private static final List<String> HEADER =
+            Stream.concat(ClusterFileKeys.SETTINGS.stream(), ClusterFileKeys.TARGET.stream())
+                    .toList();
 
-private final String label;
+    private final String label;
     private final String text;
     private final Function<String, Optional<String>> shell;
 
@@ -29,7 +31,7 @@ private final String label;
     private final YamlNode written;
 
     private final YamlNode merged;
-private final Map<String, YamlNode> environments;
+    private final Map<String, YamlNode> environments;
 
     /// @param label the file's path
     /// @param shell looks up the operator's variables
@@ -39,7 +41,10 @@ private final Map<String, YamlNode> environments;
         this.shell = shell;
         this.written = isPebble() ? header() : YamlNode.read(label, text);
         this.merged = merge(written);
-        this.environments = find(ClusterFileKeys.ENVIRONMENTS).map(ClusterTemplate::readEnvironments).orElse(Map.of());
+        this.environments =
+                find(ClusterFileKeys.ENVIRONMENTS)
+                        .map(ClusterTemplate::readEnvironments)
+                        .orElse(Map.of());
     }
 
     private static Map<String, YamlNode> readEnvironments(YamlNode node) {
@@ -49,7 +54,9 @@ private final Map<String, YamlNode> environments;
         }
         entries.forEach((name, entry) -> {
             if (!name.matches(ClusterFileReader.NAME)) {
-                throw entry.bad(YamlProblem.BAD_VALUE, "invalid environment name '" + name + "': use letters, digits, - and _");
+                throw entry.bad(
+                        YamlProblem.BAD_VALUE,
+                        "invalid environment name '" + name + "': use letters, digits, - and _");
             }
             if (!entry.isNull()) {
                 ClusterFileKeys.ENVIRONMENT.entries(entry);
@@ -68,7 +75,9 @@ private final Map<String, YamlNode> environments;
 
     /// The keys that Pebble must not generate.
     private List<String> plainKeys() {
-        return ("\n" + text).contains("\n" + ClusterFileKeys.ENVIRONMENTS + ":") ? HEADER : ClusterFileKeys.SETTINGS;
+        return ("\n" + text).contains("\n" + ClusterFileKeys.ENVIRONMENTS + ":")
+                ? HEADER
+                : ClusterFileKeys.SETTINGS;
     }
 
     private static YamlNode merge(YamlNode root) {

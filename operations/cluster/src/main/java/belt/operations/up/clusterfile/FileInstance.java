@@ -53,7 +53,9 @@ public final class FileInstance {
 
     /// @param environment empty for a file without environments
     FileInstance(
-            ClusterTemplate template, String environment, Function<String, Optional<String>> shell) {
+            ClusterTemplate template,
+            String environment,
+            Function<String, Optional<String>> shell) {
         this.template = template;
         this.environment = environment;
         this.shell = shell;
@@ -83,7 +85,8 @@ public final class FileInstance {
     private Layer overriding(Layer layer) {
         return (name, all) -> {
             Optional<Object> value = layer.find(name, all);
-            if (value.isPresent() && shell.apply(name).filter(other -> !other.equals(value.get())).isPresent()) {
+            if (value.isPresent()
+                    && shell.apply(name).filter(other -> !other.equals(value.get())).isPresent()) {
                 overridden.add(name);
             }
             return value;
@@ -110,7 +113,8 @@ public final class FileInstance {
     }
 
     private Map<String, String> readCommonFiles() {
-        return Interpolation.readFiles(commonPaths(), this::findExported, _ -> Optional.empty(), true);
+        return Interpolation.readFiles(
+                commonPaths(), this::findExported, _ -> Optional.empty(), true);
     }
 
     private Map<String, String> readDotEnv() {
@@ -119,7 +123,8 @@ public final class FileInstance {
             return Map.of();
         }
         dotEnvRead.add(file);
-        return Interpolation.readFiles(List.of(file), this::findExported, _ -> Optional.empty(), false);
+        return Interpolation.readFiles(
+                List.of(file), this::findExported, _ -> Optional.empty(), false);
     }
 
     private boolean replacesDotEnv() {
@@ -148,13 +153,18 @@ public final class FileInstance {
     }
 
     private static YamlNode fill(YamlNode node, String path, FileVariables values) {
-        return YamlTrees.map(node, path, (below, scalar) -> {
-            if (!scalar.text().contains("$") || SecretReference.is(below, scalar)) {
-                return scalar;
-            }
-            String filled = Interpolation.fill(scalar, values::findText);
-            return filled.equals(scalar.text().replace("$$", "$")) ? scalar.quoted(filled) : scalar.computed(filled);
-        });
+        return YamlTrees.map(
+                node,
+                path,
+                (below, scalar) -> {
+                    if (!scalar.text().contains("$") || SecretReference.is(below, scalar)) {
+                        return scalar;
+                    }
+                    String filled = Interpolation.fill(scalar, values::findText);
+                    return filled.equals(scalar.text().replace("$$", "$"))
+                            ? scalar.quoted(filled)
+                            : scalar.computed(filled);
+                });
     }
 
     public String label() {
@@ -176,7 +186,8 @@ public final class FileInstance {
     }
 
     private Optional<YamlNode> own(String key) {
-        return template.findEnvironment(environment).flatMap(entry -> ClusterTemplate.find(entry, key));
+        return template.findEnvironment(environment)
+                .flatMap(entry -> ClusterTemplate.find(entry, key));
     }
 
     /// A key of the environment, or else of the file, before interpolation.
@@ -200,7 +211,8 @@ public final class FileInstance {
 
     public String requireCluster() {
         return findCluster()
-                .orElseThrow(() -> entry().bad(YamlProblem.MISSING_KEY, "the key cluster is missing"));
+                .orElseThrow(
+                        () -> entry().bad(YamlProblem.MISSING_KEY, "the key cluster is missing"));
     }
 
     /// Whether it is known to use a cluster. The name of one that is not selected may depend on a variable that is unset.
@@ -244,7 +256,10 @@ public final class FileInstance {
     /// The other environments on its cluster, each with its project name, which is empty if it is not known.
     public Map<String, String> neighbors() {
         var neighbors = new LinkedHashMap<String, String>();
-        sharing().members().forEach(each -> neighbors.put(each.environment, each.findProjectName().orElse("")));
+        sharing()
+                .members()
+                .forEach(
+                        each -> neighbors.put(each.environment, each.findProjectName().orElse("")));
         neighbors.remove(environment);
         return neighbors;
     }
@@ -283,20 +298,32 @@ public final class FileInstance {
             root = new Mapping(top.place(), top.key(), resolved(top, forCluster));
         }
         return new ClusterFile.Source(
-                settings(), forCluster::findText, new RenderedFile(root, forCluster.secrets()), true);
+                settings(),
+                forCluster::findText,
+                new RenderedFile(root, forCluster.secrets()),
+                true);
     }
 
     /// A key of the environment replaces the same key from the top.
     private List<Pair> resolved(Mapping top, FileVariables forCluster) {
-        List<Pair> own = entry() instanceof Mapping mapping && !environment.isEmpty() ? mapping.pairs() : List.of();
+        List<Pair> own =
+                entry() instanceof Mapping mapping && !environment.isEmpty()
+                        ? mapping.pairs()
+                        : List.of();
         return Stream.concat(
-                        top.pairs().stream().filter(pair -> own(pair.name()).isEmpty()), own.stream())
-                .filter(pair -> !ClusterFileKeys.SOURCES.contains(pair.name()) && !pair.name().startsWith("x-"))
+                        top.pairs().stream().filter(pair -> own(pair.name()).isEmpty()),
+                        own.stream())
+                .filter(pair ->
+                        !ClusterFileKeys.SOURCES.contains(pair.name())
+                                && !pair.name().startsWith("x-"))
                 .map(pair -> {
                     FileVariables values =
                             switch (pair.name()) {
                                 case "cluster", ClusterFileKeys.PROJECT_NAME -> naming();
-                                default -> ClusterFileKeys.describesCluster(pair.name()) ? forCluster : variables;
+                                default ->
+                                        ClusterFileKeys.describesCluster(pair.name())
+                                                ? forCluster
+                                                : variables;
                             };
                     return new Pair(pair.key(), fill(pair.value(), "." + pair.name(), values));
                 })
@@ -343,7 +370,8 @@ public final class FileInstance {
             var foreign = new HashMap<Path, String>();
             for (FileInstance other : template.instances()) {
                 findResolved(() -> Optional.of(other.allPaths()))
-                        .ifPresent(files -> files.forEach(file -> foreign.put(file, other.environment)));
+                        .ifPresent(files ->
+                                files.forEach(file -> foreign.put(file, other.environment)));
             }
             allPaths().forEach(foreign::remove);
             return foreign;

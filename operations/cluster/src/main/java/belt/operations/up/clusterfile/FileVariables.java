@@ -1,6 +1,5 @@
 package belt.operations.up.clusterfile;
 
-import java.util.LinkedHashMap;
 import belt.core.BeltException;
 import belt.core.yaml.YamlNode;
 import belt.core.yaml.YamlProblem;
@@ -10,11 +9,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -97,7 +96,9 @@ final class FileVariables {
                     }
                     throw new BeltException.InvalidInput(
                             YamlProblem.BAD_VALUE,
-                            "the variable " + name + " is a list or map, which only Pebble can use");
+                            "the variable "
+                                    + name
+                                    + " is a list or map, which only Pebble can use");
                 });
     }
 

@@ -7,7 +7,8 @@ import java.util.regex.Pattern;
 /// stored credential if the variable is not set.
 final class SecretReference {
     private static final Pattern PATH =
-            Pattern.compile("\\.dns\\.(secret|token)|\\.alerts\\.(heartbeat|webhooks\\.[^.]+\\.url)");
+            Pattern.compile(
+                    "\\.dns\\.(secret|token)|\\.alerts\\.(heartbeat|webhooks\\.[^.]+\\.url)");
     private static final Pattern VALUE = Pattern.compile("\\$\\{\\w+}");
 
     private SecretReference() {}

@@ -30,7 +30,9 @@ final class ServiceEntry {
     private ServiceEntry(String name, YamlNode part) {
         this.part = part;
         this.keys =
-                part.entriesBesides("x-", Stream.concat(SHORT.stream(), SingleService.keys().stream())
+                part.entriesBesides(
+                        "x-",
+                        Stream.concat(SHORT.stream(), SingleService.keys().stream())
                                 .distinct()
                                 .toList());
         boolean exec =

@@ -15,8 +15,7 @@ final class TemplateHeader {
     private static final Pattern SECTION = Pattern.compile("(?m)^(?=[^\\s#\\]}-])");
     private static final Pattern KEY = Pattern.compile("([\\w-]+)[ \\t]*:");
     private static final Pattern TAG = Pattern.compile("\\{[{%]");
-    private static final Pattern BLOCK =
-            Pattern.compile("\\{%-?\\s*(end)?(for|if|verbatim)\\b");
+    private static final Pattern BLOCK = Pattern.compile("\\{%-?\\s*(end)?(for|if|verbatim)\\b");
 
     /// @param plain whether it has no tag and is outside all blocks
     private record Section(String key, String text, boolean plain) {}
@@ -63,7 +62,11 @@ final class TemplateHeader {
                             key.lookingAt() ? key.group(1) : "",
                             part,
                             depth == 0 && !TAG.matcher(part).find()));
-            depth += BLOCK.matcher(part).results().mapToInt(tag -> tag.group(1) == null ? 1 : -1).sum();
+            depth +=
+                    BLOCK.matcher(part)
+                            .results()
+                            .mapToInt(tag -> tag.group(1) == null ? 1 : -1)
+                            .sum();
         }
         return sections;
     }

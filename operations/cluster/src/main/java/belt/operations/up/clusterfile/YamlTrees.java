@@ -1,6 +1,5 @@
 package belt.operations.up.clusterfile;
 
-import java.util.Objects;
 import belt.core.yaml.YamlNode;
 import belt.core.yaml.YamlNode.Mapping;
 import belt.core.yaml.YamlNode.Pair;
@@ -8,6 +7,7 @@ import belt.core.yaml.YamlNode.Scalar;
 import belt.core.yaml.YamlNode.Sequence;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.Objects;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -35,7 +35,10 @@ final class YamlTrees {
                                     .map(pair ->
                                             new Pair(
                                                     pair.key(),
-                                                    map(pair.value(), path + "." + pair.name(), change),
+                                                    map(
+                                                            pair.value(),
+                                                            path + "." + pair.name(),
+                                                            change),
                                                     pair.tag()))
                                     .toList());
         };
@@ -52,7 +55,8 @@ final class YamlTrees {
             }
             case Mapping mapping -> {
                 var members = new LinkedHashMap<String, @Nullable Object>();
-                mapping.pairs().forEach(pair -> members.put(pair.name(), data(pair.value(), value)));
+                mapping.pairs()
+                        .forEach(pair -> members.put(pair.name(), data(pair.value(), value)));
                 yield members;
             }
         };

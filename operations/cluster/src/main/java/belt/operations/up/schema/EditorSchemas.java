@@ -1,14 +1,14 @@
 package belt.operations.up.schema;
 
-import java.util.List;
-import java.util.Objects;
-import java.util.LinkedHashMap;
 import belt.core.json.Json;
 import belt.operations.applications.compose.ExtensionKeys;
 import belt.operations.up.clusterfile.ClusterFileKeys;
 import belt.operations.workspace.cluster.Providers;
 import belt.provider.ProviderType;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Objects;
 
 /// Generates the schema files. They are self-contained, and use draft 7 because editors support it most widely.
 public final class EditorSchemas {
@@ -21,19 +21,25 @@ public final class EditorSchemas {
                                 .sorted(Comparator.comparing(ProviderType::name))
                                 .toList());
         return document(
-                "belt.yaml",
-                root().with("allOf", providers.rules()),
-                providers.definitions());
+                "belt.yaml", root().with("allOf", providers.rules()), providers.definitions());
     }
 
     /// The required keys may be in the environments instead.
     private static Schema root() {
-        var members = new LinkedHashMap<>(Syntax.CLUSTER_FILE.schema(ClusterFileKeys.ROOT).members());
+        var members =
+                new LinkedHashMap<>(Syntax.CLUSTER_FILE.schema(ClusterFileKeys.ROOT).members());
         Schema required = Schema.of("required", Objects.requireNonNull(members.remove("required")));
-        Schema environment = Syntax.CLUSTER_FILE.schema(ClusterFileKeys.ENVIRONMENT).with("type", List.of("object", "null"));
+        Schema environment =
+                Syntax.CLUSTER_FILE
+                        .schema(ClusterFileKeys.ENVIRONMENT)
+                        .with("type", List.of("object", "null"));
         return new Schema(members)
                 .with("if", ProviderRules.HAS_ENVIRONMENTS)
-                .with("then", Schema.property(ClusterFileKeys.ENVIRONMENTS, Schema.of("additionalProperties", environment)))
+                .with(
+                        "then",
+                        Schema.property(
+                                ClusterFileKeys.ENVIRONMENTS,
+                                Schema.of("additionalProperties", environment)))
                 .with("else", required);
     }
 

@@ -11,9 +11,10 @@ import java.util.stream.Stream;
 
 /// Selects the keys under a machine's `options` by its provider. The options of any other provider, such as a program, are not checked.
 record ProviderRules(List<ProviderType> providers) {
-    static final Schema HAS_ENVIRONMENTS = Schema.of("required", List.of(ClusterFileKeys.ENVIRONMENTS));
+    static final Schema HAS_ENVIRONMENTS =
+            Schema.of("required", List.of(ClusterFileKeys.ENVIRONMENTS));
 
-Schema definitions() {
+    Schema definitions() {
         Schema all = Schema.EMPTY;
         for (ProviderType provider : providers) {
             all =
@@ -48,7 +49,8 @@ Schema definitions() {
                     Schema.of(
                                     "if",
                                     names.contains(ClusterFileKeys.DEFAULT_PROVIDER)
-                                            ? namedOrOmitted.with("not", HAS_ENVIRONMENTS) : named)
+                                            ? namedOrOmitted.with("not", HAS_ENVIRONMENTS)
+                                            : named)
                             .with(
                                     "then",
                                     eachMachine(

@@ -97,8 +97,11 @@ enum Syntax {
             properties = properties.with(key.name(), property(key));
         }
         Schema map =
-                types("object").with("properties", properties).with("additionalProperties", false).with("patternProperties", Schema.of("^(x-|<<$)", true));
-        
+                types("object")
+                        .with("properties", properties)
+                        .with("additionalProperties", false)
+                        .with("patternProperties", Schema.of("^(x-|<<$)", true));
+
         List<String> required =
                 section.keys().stream().filter(Key::required).map(Key::name).toList();
         Schema complete = required.isEmpty() ? Schema.EMPTY : Schema.of("required", required);
@@ -175,11 +178,8 @@ enum Syntax {
     private Schema choice(List<String> words) {
         Schema listed = Schema.of("enum", words);
         return Schema.anyOf(
-                        listed,
-                        scalar(
-                                "one of " + String.join(", ", words),
-                                String.join("|", words),
-                                "string"));
+                listed,
+                scalar("one of " + String.join(", ", words), String.join("|", words), "string"));
     }
 
     private Schema list(ValueType element) {
