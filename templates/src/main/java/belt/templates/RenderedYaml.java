@@ -36,7 +36,7 @@ final class RenderedYaml {
     /// Where the output from an offset on was written. There is an entry for the start of every line and of every part.
     private final TreeMap<Integer, Place> origins = new TreeMap<>();
 
-    private final Map<YamlNode, YamlNode> restored = new IdentityHashMap<>();
+    private final IdentityHashMap<YamlNode, YamlNode> restored = new IdentityHashMap<>();
     private long size;
 
     void addText(String part, Place place) {
