@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -95,6 +96,139 @@ class EnvironmentsTest {
         belt(0, "-e production compose config");
         belt(2, "-e staging compose config");
         assertThat(run.err).contains(".env has the variables of environment production");
+    }
+
+    @Test
+    void upRefusesEnvironmentsThatOtherCommandsCannotFind() throws IOException {
+        Files.createDirectory(folder.resolve("deploy"));
+        for (String name : List.of("cluster.yaml", "deploy/belt.yaml")) {
+            write(name, FILE.replace("env_file: staging.env, ", ""));
+            belt(2, "-e staging up --plan " + name);
+            assertThat(run.err).contains("would not find it");
+            belt(0, "-e staging up --render " + name);
+        }
+    }
+
+    @Test
+    void anotherEnvironmentsFileCannotBeNamed() throws IOException {
+        Files.createSymbolicLink(folder.resolve("link.env"), Path.of(".env"));
+        for (String rest :
+                List.of(
+                        "env_file: link.env}}",
+                        "volumes: ['./.env:/app/.env']}}",
+                        "volumes: ['./link.env:/app/.env:ro']}}",
+                        "configs: [a]}}\nconfigs: {a: {file: .env}}",
+                        "secrets: [a]}}\nsecrets: {a: {file: link.env}}")) {
+            write("jobs.yaml", "services: {job: {image: hello, " + rest);
+            belt(2, "-e staging up --plan");
+            assertThat(run.err).contains("has the variables of environment production");
+        }
+        belt(0, "-e production up --plan");
+    }
+
+    @Test
+    void buildsAndMountedDirectoriesLeaveOutAnotherEnvironmentsFile() throws IOException {
+        Files.createDirectory(folder.resolve("secrets"));
+        write("secrets/production.env", "KEY=production");
+        write("secrets/other", "a");
+        write(
+                "belt.yaml",
+                FILE.replace("env_file: .env", "env_file: [.env, secrets/production.env]"));
+        for (String mode : List.of("ro", "rw")) {
+            write(
+                    "jobs.yaml",
+                    "services: {job: {image: hello, volumes: ['./secrets:/s:" + mode + "']}}");
+            belt(0, "-e staging up --plan");
+            assertThat(run.err)
+                    .contains(
+                            "not shipped as another environment's variable file: ./secrets/production.env");
+        }
+
+        write("jobs.yaml", "services: {job: {build: .}}");
+        write("Dockerfile", "FROM hello\nCOPY . /app");
+        write(".dockerignore", "home\n!.env");
+        belt(0, "-e staging up --plan");
+        String plan = run.out;
+        write(".env", "KEY=changed");
+        belt(0, "-e staging up --plan");
+        assertThat(run.out).isEqualTo(plan);
+        write("secrets/other", "changed");
+        belt(0, "-e staging up --plan");
+        assertThat(run.out).isNotEqualTo(plan);
+    }
+
+    @Test
+    void theShellCannotSupplyWhatOnlyAnotherEnvironmentDefines() throws IOException {
+        run.env.putAll(Map.of("KEY", "production", "NODES", "3"));
+        belt(0, "-e staging compose config");
+        assertThat(run.out).doesNotContain("production");
+        belt(0, "-e staging up --plan");
+        assertThat(run.out).doesNotContain("node3");
+        assertThat(run.err).contains("ignores the shell's KEY, NODES");
+
+        write(
+                "jobs.yaml",
+                "services: {job: {image: hello, secrets: [a]}}\nsecrets: {a: {environment: KEY}}");
+        belt(2, "-e staging up --plan");
+        assertThat(run.err).contains("KEY", "not set");
+        write("belt.yaml", FILE.replace("{TAG: ", "{KEY: '${KEY}', TAG: "));
+        belt(0, "-e staging up --plan");
+        assertThat(run.out).contains("the shell (KEY)");
+    }
+
+    @Test
+    void commonAndOwnFilesReferToEachOther() throws IOException {
+        write("belt.yaml", SHARED + "env_file: common.env\n");
+        write(
+                "common.env",
+                "NODES=1\nBASE=test\nURL=https://${DOMAIN}\nURL=${URL}/'a'\nHASH='$a$$'\n");
+        write("staging.env", "DOMAIN=staging.${BASE}\nKEY=${URL} ${HASH}\n");
+        run.env.put("DOMAIN", "production.test");
+        belt(0, "-e staging compose config");
+        assertThat(run.out).contains("https://staging.test/").doesNotContain("production");
+        belt(0, "-e staging up --plan");
+
+        write("common.env", "BASE=test\nNODES=${DOMAIN:+1}\n");
+        belt(2, "-e staging up --plan");
+        assertThat(run.err).contains("share cluster shop");
+    }
+
+    @Test
+    void composesOwnVariablesFollowTheSameRules() throws IOException {
+        write(
+                "jobs.yaml",
+                "services: {a: {image: hello, profiles: [a]}, b: {image: hello, profiles: [b]}}");
+        write(
+                "staging.env",
+                "DOMAIN=a.test\nCOMPOSE_PROJECT_NAME=own\nCOMPOSE_PROFILES=a\nCOMPOSE_FILE=compose.yaml");
+        run.env.putAll(
+                Map.of(
+                        "COMPOSE_PROJECT_NAME",
+                        "other",
+                        "COMPOSE_PROFILES",
+                        "b",
+                        "COMPOSE_FILE",
+                        "jobs.yaml"));
+        belt(0, "-e staging up --plan");
+        assertThat(run.out).contains("own_web", "own_a").doesNotContain("own_b", "other");
+        belt(0, "-e staging compose -p given --profile b config");
+        assertThat(run.out).contains("name: given", "  b:").doesNotContain("  a:");
+
+        write("staging.env", "DOMAIN=a.test");
+        belt(0, "-e staging up --plan");
+        assertThat(run.out)
+                .contains(
+                        "the shell (COMPOSE_FILE, COMPOSE_PROFILES, COMPOSE_PROJECT_NAME)",
+                        "other_b");
+    }
+
+    @Test
+    void aMissingFileDoesNotChangeTheProjectsName() throws IOException {
+        Files.delete(folder.resolve("staging.env"));
+        belt(2, "-e staging compose down --volumes");
+        assertThat(run.err).contains("staging.env does not exist");
+        belt(5, "-e staging compose logs");
+        assertThat(run.err).doesNotContain("staging.env");
     }
 
     @Test

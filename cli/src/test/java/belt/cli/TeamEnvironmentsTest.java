@@ -161,19 +161,30 @@ class TeamEnvironmentsTest {
         String current = Files.readString(file);
         Files.writeString(
                 file, CLUSTER + "project_name: shop\nvariables: {SITE: site-of-production}\n");
+        for (String line : List.of("up", "compose up -d", "compose down", "stack rm shop")) {
+            belt(owner, 10, line);
+            assertThat(owner.err)
+                    .contains("shop belongs to environment production, but none is selected");
+        }
+        belt(owner, 0, "service update --label-rm belt.yaml.environment shop_web");
         belt(owner, 0, "up");
         Files.writeString(file, current);
         assertThat(content("staging")).contains("key-of-staging");
     }
 
     private void removeStaging() {
+        in("production", owner, "service update --label-add a=b shop_web");
         for (String line :
                 List.of(
                         "down",
                         "rm @all",
                         "compose -p shop down",
                         "stack rm shop",
-                        "service rm shop_web")) {
+                        "service rm shop_web",
+                        "exec shop_web true",
+                        "op cancel service/shop_web",
+                        "rebalance shop_web",
+                        "undo")) {
             belt(owner, 10, "-e staging --accept-risk data-loss " + line);
             assertThat(owner.err).contains("cli.other-environment");
         }

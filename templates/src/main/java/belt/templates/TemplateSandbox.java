@@ -7,10 +7,13 @@ import io.pebbletemplates.pebble.error.AttributeNotFoundException;
 import io.pebbletemplates.pebble.error.PebbleException;
 import io.pebbletemplates.pebble.extension.Extension;
 import io.pebbletemplates.pebble.extension.ExtensionCustomizer;
+import io.pebbletemplates.pebble.extension.Filter;
 import io.pebbletemplates.pebble.extension.Function;
 import io.pebbletemplates.pebble.extension.core.AttributeResolverExtension;
+import io.pebbletemplates.pebble.extension.core.DefaultFilter;
 import io.pebbletemplates.pebble.extension.core.RangeFunction;
 import io.pebbletemplates.pebble.node.ForNode;
+import io.pebbletemplates.pebble.operator.BinaryOperator;
 import io.pebbletemplates.pebble.template.EvaluationContext;
 import io.pebbletemplates.pebble.template.PebbleTemplate;
 import io.pebbletemplates.pebble.tokenParser.TokenParser;
@@ -29,16 +32,37 @@ final class TemplateSandbox extends ExtensionCustomizer {
     private static final int MAX_RANGE = 100_000;
 
     private final boolean resolves;
+    private final TemplateBudget budget;
 
-    private TemplateSandbox(Extension delegate) {
+    private TemplateSandbox(Extension delegate, TemplateBudget budget) {
         super(delegate);
+        this.budget = budget;
         this.resolves = delegate instanceof AttributeResolverExtension;
     }
 
-    static PebbleEngine.Builder builder() {
+    static PebbleEngine.Builder builder(TemplateBudget budget) {
         return new PebbleEngine.Builder()
                 .autoEscaping(false)
-                .registerExtensionCustomizer(TemplateSandbox::new);
+                .registerExtensionCustomizer(extension -> new TemplateSandbox(extension, budget));
+    }
+
+    @Override
+    public List<BinaryOperator> getBinaryOperators() {
+        return Objects.requireNonNullElse(super.getBinaryOperators(), List.<BinaryOperator>of())
+                .stream()
+                .map(budget::charging)
+                .toList();
+    }
+
+    @Override
+    public Map<String, Filter> getFilters() {
+        var filters =
+                new HashMap<>(
+                        Objects.requireNonNullElse(super.getFilters(), Map.<String, Filter>of()));
+        // Pebble recognizes this one by its class, to let it accept unset variables.
+        filters.replaceAll((name, filter) ->
+                filter instanceof DefaultFilter ? filter : budget.charging(name, filter));
+        return filters;
     }
 
     @Override
@@ -95,7 +119,7 @@ final class TemplateSandbox extends ExtensionCustomizer {
         };
     }
 
-    private static final class BoundedRange extends RangeFunction {
+    private final class BoundedRange extends RangeFunction {
         @Override
         public Object execute(
                 Map<String, Object> arguments,
@@ -108,7 +132,9 @@ final class TemplateSandbox extends ExtensionCustomizer {
                 throw new PebbleException(
                         null, "a range can span at most " + MAX_RANGE, line, self.getName());
             }
-            return super.execute(arguments, self, context, line);
+            Object range = super.execute(arguments, self, context, line);
+            budget.charge(range);
+            return range;
         }
     }
 }

@@ -13,8 +13,11 @@ import io.pebbletemplates.pebble.extension.NodeVisitor;
 import io.pebbletemplates.pebble.extension.NodeVisitorFactory;
 import io.pebbletemplates.pebble.node.AbstractRenderableNode;
 import io.pebbletemplates.pebble.node.BodyNode;
+import io.pebbletemplates.pebble.node.ForNode;
 import io.pebbletemplates.pebble.node.PrintNode;
 import io.pebbletemplates.pebble.node.RenderableNode;
+import io.pebbletemplates.pebble.node.RootNode;
+import io.pebbletemplates.pebble.node.SetNode;
 import io.pebbletemplates.pebble.node.TextNode;
 import io.pebbletemplates.pebble.template.EvaluationContextImpl;
 import io.pebbletemplates.pebble.template.PebbleTemplateImpl;
@@ -37,6 +40,7 @@ public final class YamlTemplate {
 
     private final TemplateFiles files;
     private final RenderedYaml output = new RenderedYaml();
+    private final TemplateBudget budget = new TemplateBudget();
 
     private YamlTemplate(String file, String text) {
         this.files = new TemplateFiles(file, text);
@@ -52,7 +56,9 @@ public final class YamlTemplate {
         var template = new YamlTemplate(file, text);
         var start = new Place(file, 1, 1);
         try {
-            template.engine().getTemplate(file).evaluate(Writer.nullWriter(), new Scope(variables));
+            template.engine()
+                    .getTemplate(file)
+                    .evaluate(Writer.nullWriter(), new Scope(variables, template.budget));
         } catch (RuntimeException | IOException e) {
             throw failure(start, e);
         } catch (StackOverflowError _) {
@@ -63,7 +69,7 @@ public final class YamlTemplate {
     }
 
     private PebbleEngine engine() {
-        return TemplateSandbox.builder()
+        return TemplateSandbox.builder(budget)
                 .loader(files)
                 .strictVariables(true)
                 .newLineTrimming(false)
@@ -121,16 +127,34 @@ public final class YamlTemplate {
             body.getChildren().replaceAll(this::rewrite);
         }
 
+        /// An `include` can pass values, which then form the innermost scope.
+        @Override
+        public void visit(RootNode root) {
+            super.visit(root);
+            prepend(
+                    root.getBody(),
+                    new Place(getTemplate().getName(), 1, 1),
+                    (_, _, context) -> {
+                        var passed = context.getScopeChain().getGlobalScopes().getFirst();
+                        passed.getKeys().forEach(name -> budget.charge(passed.get(name)));
+                    });
+        }
+
+        private void prepend(BodyNode body, Place place, Action action) {
+            body.getChildren().addFirst(new Located(place, budget, action));
+        }
+
         private RenderableNode rewrite(RenderableNode node) {
             if (node instanceof TextNode literal) {
                 String text = new String(literal.getData());
                 Place place = cursor.passText(text);
-                return new Located(place, (_, _, _) -> output.addText(text, place));
+                return new Located(place, budget, (_, _, _) -> output.addText(text, place));
             }
             if (node instanceof PrintNode print) {
                 Place place = cursor.passTag("{{");
                 return new Located(
                         place,
+                        budget,
                         (self, _, context) ->
                                 output.addValue(
                                         printed(
@@ -140,7 +164,26 @@ public final class YamlTemplate {
             }
             Place place = cursor.placeOfLine(((AbstractRenderableNode) node).getLineNumber());
             node.accept(this);
-            return new Located(place, node::render);
+            RenderableNode limited =
+                    switch (node) {
+                        case SetNode set ->
+                                new SetNode(
+                                        set.getLineNumber(),
+                                        set.getName(),
+                                        budget.charging(set.getValue()));
+                        case ForNode loop -> {
+                            // Even the iterations of an empty body are steps.
+                            prepend(loop.getBody(), place, (_, _, _) -> {});
+                            yield new ForNode(
+                                    loop.getLineNumber(),
+                                    loop.getIterationVariable(),
+                                    budget.charging(loop.getIterable()),
+                                    loop.getBody(),
+                                    loop.getElseBody());
+                        }
+                        default -> node;
+                    };
+            return new Located(place, budget, limited::render);
         }
     }
 
@@ -164,12 +207,14 @@ public final class YamlTemplate {
                 throws IOException;
     }
 
-    /// Gives a place to errors, which Pebble does not always do.
-    private record Located(Place place, Action action) implements RenderableNode {
+    /// Counts a step, and gives a place to errors, which Pebble does not always do.
+    private record Located(Place place, TemplateBudget budget, Action action)
+            implements RenderableNode {
         @Override
         public void render(PebbleTemplateImpl self, Writer writer, EvaluationContextImpl context)
                 throws IOException {
             try {
+                budget.step();
                 action.run(self, writer, context);
             } catch (RuntimeException e) {
                 throw failure(place, e);
@@ -183,17 +228,22 @@ public final class YamlTemplate {
     /// Looks variables up on demand, so that the plan names only those that are used.
     private static final class Scope extends AbstractMap<String, Object> {
         private final Function<String, Optional<Object>> variables;
+        private final TemplateBudget budget;
         private final Map<String, Object> assigned = new HashMap<>();
 
-        Scope(Function<String, Optional<Object>> variables) {
+        Scope(Function<String, Optional<Object>> variables, TemplateBudget budget) {
+            this.budget = budget;
             this.variables = variables;
         }
 
         @Override
         public @Nullable Object get(Object name) {
-            return assigned.containsKey(name)
-                    ? assigned.get(name)
-                    : variables.apply(name.toString()).orElse(null);
+            if (assigned.containsKey(name)) {
+                return assigned.get(name);
+            }
+            Object value = variables.apply(name.toString()).orElse(null);
+            budget.charge(value);
+            return value;
         }
 
         @Override

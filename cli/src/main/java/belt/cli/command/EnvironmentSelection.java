@@ -7,6 +7,7 @@ import belt.operations.up.clusterfile.ClusterFileKeys;
 import belt.operations.up.clusterfile.ClusterTemplate;
 import belt.operations.up.clusterfile.FileInstance;
 import belt.operations.workspace.invocation.ProjectSettings;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -42,7 +43,7 @@ public final class EnvironmentSelection {
 
     /// Their arguments are names that begin with that of a project.
     private static final Set<String> SCOPED =
-            Set.of("service", "volume", "secret", "config", "network", "stack");
+            Set.of("service", "volume", "secret", "config", "network", "stack", "rebalance");
 
     private EnvironmentSelection() {}
 
@@ -80,14 +81,14 @@ public final class EnvironmentSelection {
                 : select(call, choose(call, template.get()));
     }
 
-    private static boolean reads(Call call) {
+    static boolean reads(Call call) {
         String name = call.spec().name();
         return (READING.contains(name)
                         || READING_VERBS.contains(name.substring(name.indexOf(' ') + 1)))
                 && ProjectSelection.findValue(call, "--fix").filter("true"::equals).isEmpty();
     }
 
-    private static Optional<ClusterTemplate> findDeclaring(Call call) {
+    static Optional<ClusterTemplate> findDeclaring(Call call) {
         return ClusterFiles.findAbove(ProjectSelection.start(call))
                 .flatMap(file ->
                         ClusterFiles.readIfMentions(
@@ -106,6 +107,10 @@ public final class EnvironmentSelection {
                 throw undeclared(call);
             }
             return template.instance();
+        }
+        if (call.spec().name().equals("up")
+                && ProjectSelection.findValue(call, "--render").filter("true"::equals).isEmpty()) {
+            requireFindable(call, Path.of(template.label()));
         }
         String all = String.join(", ", names);
         if (named.isPresent()) {
@@ -129,6 +134,23 @@ public final class EnvironmentSelection {
                 .withDetail(
                         "nothing was changed; put -e NAME before the command, or set BELT_ENVIRONMENT")
                 .withRemedy("belt help templates");
+    }
+
+    /// The other commands take no cluster file, and would not know that they need an environment.
+    private static void requireFindable(Call call, Path file) {
+        Path folder = ProjectSettings.real(file.resolveSibling(""));
+        if (ClusterFiles.findAbove(call.io().directory())
+                .filter(found ->
+                        found.endsWith(file.getFileName())
+                                && ProjectSettings.real(found.resolveSibling("")).equals(folder))
+                .isEmpty()) {
+            throw new BeltException.InvalidInput(
+                            CliProblem.ENVIRONMENT,
+                            file
+                                    + " declares environments, but commands such as belt compose would not find it")
+                    .withDetail(
+                            "nothing was changed; name it belt.yaml or belt.yaml.peb, and keep it in the directory where you run belt");
+        }
     }
 
     private static List<FileInstance> onContext(Call call, ClusterTemplate template) {
@@ -175,7 +197,7 @@ public final class EnvironmentSelection {
         Call selected = call.inEnvironment(chosen.requireCluster());
         boolean changes = call.spec().target().usesCurrentCluster() && !reads(call);
         if (changes) {
-            refuseNeighbors(call, chosen);
+            scopedNames(call).forEach(Neighbors.of(chosen)::refuse);
         }
         if (changes && call.spec().noPlan().isEmpty()) {
             PlanHeading.showEnvironment(call, chosen.environment());
@@ -199,34 +221,18 @@ public final class EnvironmentSelection {
         return ProjectSelection.follow(selected, chosen.label(), settings.withoutProject());
     }
 
-    /// Refuses the names of another environment's project and of its objects.
-    private static void refuseNeighbors(Call call, FileInstance chosen) {
-        String group = call.spec().name().split(" ", -1)[0];
-        String own = chosen.findProjectName().orElse("");
-        Optional<String> project = ProjectSelection.findValue(call, "--project-name");
-        List<String> words =
-                SCOPED.contains(group) && !call.spec().name().equals("service create")
-                        ? call.arguments()
-                        : List.of();
-        chosen.neighbors()
-                .forEach((environment, name) -> {
-                    for (String word : Stream.concat(project.stream(), words.stream()).toList()) {
-                        boolean theirs = word.equals(name) || word.startsWith(name + "_");
-                        boolean ours =
-                                word.equals(own)
-                                        || (word.startsWith(own + "_")
-                                                && own.length() > name.length());
-                        if (!name.isEmpty() && theirs && !ours) {
-                            throw new BeltException.Refused(
-                                            CliProblem.OTHER_ENVIRONMENT,
-                                            "%s belongs to environment %s, but %s is selected"
-                                                    .formatted(
-                                                            word,
-                                                            environment,
-                                                            chosen.environment()))
-                                    .withDetail("nothing was changed");
-                        }
-                    }
+    /// The words of the command line that name a project or one of its objects.
+    private static Stream<String> scopedNames(Call call) {
+        String name = call.spec().name();
+        Stream<String> words = call.arguments().stream();
+        return Stream.concat(
+                ProjectSelection.findValue(call, "--project-name").stream(),
+                switch (name) {
+                    case "service create" -> Stream.empty();
+                    // A machine may have the name of a project.
+                    case "exec" -> words.limit(1).filter(word -> word.contains("_"));
+                    case "op cancel" -> words.map(word -> word.substring(word.indexOf('/') + 1));
+                    default -> SCOPED.contains(name.split(" ", -1)[0]) ? words : Stream.empty();
                 });
     }
 }

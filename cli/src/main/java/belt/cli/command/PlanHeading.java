@@ -44,9 +44,7 @@ public final class PlanHeading {
                 .distinct()
                 .forEach(sources::add);
         List<String> exported =
-                variables.takenFromShell().stream()
-                        .filter(name -> !name.matches("COMPOSE_.*|HOME"))
-                        .toList();
+                variables.takenFromShell().stream().filter(name -> !name.equals("HOME")).toList();
         if (!exported.isEmpty()) {
             sources.add("the shell (" + String.join(", ", exported) + ")");
         }
@@ -57,6 +55,14 @@ public final class PlanHeading {
                                     .formatted(
                                             project.environment(),
                                             String.join(", ", variables.overriddenInShell())));
+        }
+        if (!variables.ignoredInShell().isEmpty()) {
+            call.out()
+                    .warn(
+                            "environment %s ignores the shell's %s, which only other environments define"
+                                    .formatted(
+                                            project.environment(),
+                                            String.join(", ", variables.ignoredInShell())));
         }
         line(call, "variables", sources);
         line(

@@ -6,7 +6,9 @@ import belt.operations.applications.compose.ComposeFiles;
 import belt.operations.up.clusterfile.ClusterFileKeys;
 import belt.operations.up.clusterfile.ClusterTemplate;
 import belt.operations.up.clusterfile.FileInstance;
+import belt.operations.workspace.file.OperatorFile;
 import belt.operations.workspace.invocation.ProjectSettings;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -14,6 +16,9 @@ import java.util.stream.Stream;
 
 /// Makes the commands that read a Compose project follow the cluster file, so that they see the project as `belt up` does.
 public final class ProjectSelection {
+    private static final List<String> DEPLOYING =
+            List.of("compose up", "compose run", "stack deploy");
+
     private ProjectSelection() {}
 
     /// Whether a command reads Compose files or derives a project name from them.
@@ -79,7 +84,22 @@ public final class ProjectSelection {
                             "--env-file cannot be used, because " + file + " selects the variables")
                     .withDetail("list the file under env_file there");
         }
+        if (needsVariableFiles(call, settings)) {
+            settings.variables().files().stream()
+                    .filter(Files::notExists)
+                    .forEach(OperatorFile::text);
+        }
         return call.withIo(call.io().withProject(settings));
+    }
+
+    /// A missing file may have set the project's name, files or profiles. A command that changes something must not use the defaults instead.
+    private static boolean needsVariableFiles(Call call, ProjectSettings settings) {
+        String name = call.spec().name();
+        return DEPLOYING.contains(name)
+                || (!EnvironmentSelection.reads(call)
+                        && !name.equals("port-forward")
+                        && settings.name().isEmpty()
+                        && findValue(call, "--project-name").isEmpty());
     }
 
     /// A repository can have further Compose projects, to which the cluster file does not refer.

@@ -3,6 +3,7 @@ package belt.cli.command.history;
 import belt.cli.command.Call;
 import belt.cli.command.Command;
 import belt.cli.command.Execution;
+import belt.cli.command.Neighbors;
 import belt.cli.command.Opt;
 import belt.cli.command.RelocationGuard;
 import belt.cli.command.ServiceGuard;
@@ -60,6 +61,11 @@ final class UndoCommand implements Command {
         HistoryEntry entry = undo.entry();
         var undoGuard = new UndoGuard(apis, call.prompt(), call.io().clock(), entry);
         Optional<Deployment> deployment = entry.deployment();
+        Neighbors neighbors = Neighbors.of(call);
+        deployment.ifPresent(each -> neighbors.refuse(each.stack()));
+        if (!List.of("node", "cluster").contains(entry.kind())) {
+            neighbors.refuse(entry.name());
+        }
         if (deployment.isPresent() && !call.has(only)) {
             undoGuard.check(number != 0);
             return rollback.run(

@@ -3,6 +3,7 @@ package belt.cli.command.op;
 import belt.cli.command.Call;
 import belt.cli.command.Command;
 import belt.cli.command.Execution;
+import belt.cli.command.Neighbors;
 import belt.cli.command.ServiceGuard;
 import belt.cli.command.Spec;
 import belt.cli.output.Result;
@@ -12,6 +13,7 @@ import belt.core.BeltException;
 import belt.model.ServiceSpec;
 import belt.operations.access.api.Apis;
 import belt.operations.access.api.LeaderOperations;
+import belt.operations.applications.deploy.DeploymentOperations;
 import belt.operations.membership.MembershipWiring;
 import belt.operations.membership.member.OperationDrains;
 import belt.operations.membership.tracking.ClusterOperation;
@@ -55,6 +57,11 @@ final class OpCancel implements Command {
         }
         Optional<LeaderOperations> kind = OpCommands.findKind(call, id);
         if (kind.isPresent()) {
+            Neighbors neighbors = Neighbors.of(call);
+            if (kind.get() instanceof DeploymentOperations deployments
+                    && !neighbors.projects().isEmpty()) {
+                neighbors.refuse(deployments.stack(id));
+            }
             String effect = kind.get().effectOfCancel(id);
             return Execution.of(call, PlannedChange.update("operation", id, Phrase.note(effect)))
                     .run(() -> {

@@ -4,6 +4,7 @@ import belt.cli.command.Call;
 import belt.cli.command.Command;
 import belt.cli.command.Execution;
 import belt.cli.command.Exit;
+import belt.cli.command.Neighbors;
 import belt.cli.command.Spec;
 import belt.cli.output.Result;
 import belt.client.ClusterClient;
@@ -49,7 +50,9 @@ final class Rebalance implements Command {
         BalanceSummary balance = manager.services().balance(chosen);
         balance.fixed()
                 .forEach((service, why) -> call.out().say("skipping " + service + ": " + why));
-        if (balance.moves().isEmpty()) {
+        Neighbors neighbors = Neighbors.of(call);
+        List<BalanceSummary.Move> moves = ownMoves(balance, neighbors);
+        if (moves.isEmpty()) {
             call.out().nothingToDo();
             return Exit.DONE;
         }
@@ -63,7 +66,7 @@ final class Rebalance implements Command {
                         .collect(Collectors.toSet());
         return Execution.of(
                         call,
-                        balance.moves(),
+                        moves,
                         move ->
                                 PlannedChange.update(
                                         "task",
@@ -80,10 +83,12 @@ final class Rebalance implements Command {
                                                                 interrupted.contains(
                                                                         move.service())))))
                 .showing(call.out()::announce)
-                .asking("Move " + Words.count(balance.moves().size(), "task") + "?")
+                .asking("Move " + Words.count(moves.size(), "task") + "?")
                 .run(() -> {
-                    move(call, apis, balance.moves());
-                    int left = apis.manager().client().services().balance(chosen).moves().size();
+                    move(call, apis, moves);
+                    int left =
+                            ownMoves(apis.manager().client().services().balance(chosen), neighbors)
+                                    .size();
                     if (left > 0) {
                         call.out()
                                 .say(
@@ -92,6 +97,12 @@ final class Rebalance implements Command {
                         call.out().next(call.again());
                     }
                 });
+    }
+
+    private static List<BalanceSummary.Move> ownMoves(BalanceSummary balance, Neighbors neighbors) {
+        return balance.moves().stream()
+                .filter(move -> neighbors.findOwner(move.service()).isEmpty())
+                .toList();
     }
 
     private static void move(Call call, Apis apis, List<BalanceSummary.Move> moves)

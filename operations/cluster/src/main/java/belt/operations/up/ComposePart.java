@@ -17,6 +17,7 @@ import belt.operations.applications.image.ImageProblem;
 import belt.operations.applications.image.ServiceBuild;
 import belt.operations.applications.project.FormerStack;
 import belt.operations.applications.service.BackupSpecs;
+import belt.operations.applications.stack.EnvironmentLabel;
 import belt.operations.applications.stack.Leftovers;
 import belt.operations.applications.stack.LiveStack;
 import belt.operations.applications.stack.PortExposure;
@@ -24,7 +25,6 @@ import belt.operations.applications.stack.StackChecks;
 import belt.operations.applications.stack.StackSpec;
 import belt.operations.applications.stack.image.ImageLogins;
 import belt.operations.applications.stack.image.Images;
-import belt.operations.applications.stack.merge.Reconciler;
 import belt.operations.applications.stack.merge.SpecHash;
 import belt.operations.applications.stack.plan.StackPlan;
 import belt.operations.applications.stack.planner.StackPlanner;
@@ -50,9 +50,6 @@ import java.util.stream.Stream;
 /// The application that a cluster's file describes in compose files beside its own services: a stack of the cluster.
 /// Where the file names none any more, what `up` made for the former ones is removed.
 public final class ComposePart {
-    /// The label of the objects that `belt up` deployed for an environment.
-    private static final String ENVIRONMENT_MARK = Reconciler.MARKS + "environment";
-
     private final ClusterFile file;
     private final Optional<StackSpec> spec;
     private final Optional<Application> application;
@@ -110,11 +107,6 @@ public final class ComposePart {
                                 compose,
                                 registryAuth)
                         .withRestarts(Application.Restarts.WITH_CHANGES);
-        if (!settings.environment().isEmpty()) {
-            application =
-                    application.withSpec(
-                            application.spec().withLabel(ENVIRONMENT_MARK, settings.environment()));
-        }
         refuseSharedPorts(file, application.spec());
         application.spec().requireWildcardZones(() -> file.dns().map(DnsEntry::settings));
         return new ComposePart(
@@ -285,7 +277,7 @@ public final class ComposePart {
     /// Whether a service is removed if its stack is not the file's. With environments, such a stack may be that of another branch.
     private boolean isRemovable(Map<String, String> labels) {
         return labels.containsKey(StackSpec.UP_MARK)
-                && !labels.containsKey(ENVIRONMENT_MARK)
+                && !labels.containsKey(EnvironmentLabel.NAME)
                 && !hasEnvironment();
     }
 

@@ -85,9 +85,20 @@ public record Environment(
         Supplier<Optional<String>> declared =
                 () -> project.flatMap(settings -> settings.variables().find(name));
         // Options such as --project-name and --profile are passed in Compose's own variables.
+        if (!environmentName().isEmpty()) {
+            // The declared variables include what an environment accepts from the shell.
+            return Optional.ofNullable(env.get(name))
+                    .filter(_ -> name.startsWith("COMPOSE_"))
+                    .or(declared);
+        }
         return name.startsWith("COMPOSE_")
                 ? exported(name).or(declared)
                 : declared.get().or(() -> exported(name));
+    }
+
+    /// The selected environment of the cluster file; empty if there is none.
+    public String environmentName() {
+        return project.map(ProjectSettings::environment).orElse("");
     }
 
     private Optional<String> exported(String name) {

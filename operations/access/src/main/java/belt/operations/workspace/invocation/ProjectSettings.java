@@ -2,12 +2,14 @@ package belt.operations.workspace.invocation;
 
 import belt.core.BeltException;
 import belt.operations.workspace.file.FileProblem;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /// What a cluster file says about its Compose project. Every command that reads the project follows it.
 ///
@@ -23,6 +25,14 @@ public record ProjectSettings(
         Optional<Path> directory,
         List<Path> files,
         DeclaredVariables variables) {
+    /// An environment's values win over those of the shell, so these are looked up in its variables.
+    private static final Set<String> SELECTING =
+            Set.of(
+                    "COMPOSE_FILE",
+                    "COMPOSE_PATH_SEPARATOR",
+                    "COMPOSE_PROFILES",
+                    "COMPOSE_PROJECT_NAME");
+
     public ProjectSettings {
         files = List.copyOf(files);
     }
@@ -33,26 +43,38 @@ public record ProjectSettings(
                 environment, neighbors, "", Optional.empty(), List.of(), variables);
     }
 
-    /// @param read the files from which a Compose project takes variables
+    /// @param read the files that a Compose project reads or mounts
     /// @throws BeltException.InvalidInput if one of them belongs to another environment
     public void requireOwnFiles(Collection<Path> read) {
         Map<Path, String> foreign = variables.foreignFiles();
         for (Path file : read) {
-            String owner = foreign.get(file.normalize());
+            String owner = foreign.isEmpty() ? null : foreign.get(real(file));
             if (owner != null) {
                 throw new BeltException.InvalidInput(
                                 FileProblem.ENVIRONMENT,
                                 "%s has the variables of environment %s, but the Compose files of %s read it"
                                         .formatted(file, owner, environment))
                         .withDetail(
-                                "name the file with a variable, as in env_file: ${BELT_ENVIRONMENT}.env");
+                                "name the file with a variable, as in ./${BELT_ENVIRONMENT}.env");
             }
+        }
+    }
+
+    /// A file that does not exist keeps its path.
+    public static Path real(Path file) {
+        try {
+            return file.toRealPath();
+        } catch (IOException _) {
+            return file.normalize();
         }
     }
 
     /// Expresses the settings in Compose's own variables, which replace those of the shell.
     Map<String, String> applyTo(Map<String, String> shell) {
         var all = new HashMap<>(shell);
+        if (!environment.isEmpty()) {
+            all.keySet().removeAll(SELECTING);
+        }
         if (!name.isEmpty()) {
             all.put("COMPOSE_PROJECT_NAME", name);
         }

@@ -19,13 +19,17 @@ public final class PrivateFiles implements Withheld.Files {
     public static final Withheld.Files NONE = _ -> Optional.empty();
 
     private final Set<Path> secrets = new HashSet<>();
+    private final Set<Path> foreign;
     private final List<Path> dumpDirectories;
     private final Predicate<Path> remembered;
     private final Map<Path, Set<String>> tracked = new HashMap<>();
 
     /// @param secrets the files and directories under `secrets`, whether or not a service uses them
+    /// @param foreign the real paths of other environments' variable files
     /// @param writable the sources of writable bind mounts, where dumps may be that were not copied on this computer
-    public PrivateFiles(Collection<Path> secrets, Collection<Path> writable, Dumps dumps) {
+    public PrivateFiles(
+            Collection<Path> secrets, Set<Path> foreign, Collection<Path> writable, Dumps dumps) {
+        this.foreign = Set.copyOf(foreign);
         secrets.forEach(each -> this.secrets.add(real(each)));
         dumpDirectories =
                 writable.stream().filter(Dumps::isDumpDirectory).map(PrivateFiles::real).toList();
@@ -42,6 +46,9 @@ public final class PrivateFiles implements Withheld.Files {
 
     @Override
     public Optional<Withheld> find(Path path) {
+        if (foreign.contains(path)) {
+            return Optional.of(Withheld.OTHER_ENVIRONMENT);
+        }
         if (secrets.contains(path)) {
             return Optional.of(Withheld.SECRET);
         }

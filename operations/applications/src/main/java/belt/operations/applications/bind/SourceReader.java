@@ -74,8 +74,11 @@ record SourceReader(
                             Optional<Withheld> kind =
                                     bind.withheld()
                                             .find(real.resolve(root.relativize(path)))
-                                            .filter(_ -> !data && how == Treatment.INCLUDE)
-                                            .filter(each -> !isGiven(each, path, root));
+                                            .filter(each ->
+                                                    each == Withheld.OTHER_ENVIRONMENT
+                                                            || (!data
+                                                                    && how == Treatment.INCLUDE
+                                                                    && !isGiven(each, path, root)));
                             kind.ifPresent(each ->
                                     withheld.computeIfAbsent(each, _ -> new ArrayList<>())
                                             .add(bind.relative(path)));
@@ -83,8 +86,10 @@ record SourceReader(
                         });
         withheld.forEach((kind, paths) ->
                 notices.accept(
-                        "not shipped as %s: %s. If a container needs such a file, mount it by its own path"
-                                .formatted(kind, String.join(", ", paths))));
+                        "not shipped as %s: %s".formatted(kind, String.join(", ", paths))
+                                + (kind == Withheld.OTHER_ENVIRONMENT
+                                        ? ""
+                                        : ". If a container needs such a file, mount it by its own path")));
         if (!tree.omitted().isEmpty()) {
             notices.accept(
                     "not shipped: "

@@ -1,10 +1,15 @@
 package belt.operations.applications.compose;
 
 import belt.core.BeltException;
+import belt.core.yaml.Place;
+import belt.core.yaml.YamlNode.Scalar;
 import belt.core.yaml.YamlProblem;
+import belt.model.Dialect;
 import belt.operations.workspace.file.OperatorFile;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
@@ -52,20 +57,57 @@ final class DotEnv {
     }
 
     /// Unlike Compose, this gives a value of several lines the same line ends whichever the file has.
-    static Map<String, String> readWithAnyLineEnds(
-            Path file, Variables known, Function<String, Optional<String>> earlier) {
-        return read(file, OperatorFile.text(file).replace("\r\n", "\n"), known, earlier);
+    static Map<String, String> readWithAnyLineEnds(Path file, Variables known) {
+        return read(file, textWithAnyLineEnds(file), known, _ -> Optional.empty());
+    }
+
+    private static String textWithAnyLineEnds(Path file) {
+        return OperatorFile.text(file).replace("\r\n", "\n");
+    }
+
+    /// The values of each name before interpolation, in the file's order. A name alone has none.
+    static Map<String, List<Scalar>> definitions(Path file) {
+        var none = new Variables(Dialect.COMPOSE, Findings.none(), _ -> Optional.empty());
+        var reader = new DotEnv(file, textWithAnyLineEnds(file), none, _ -> Optional.empty());
+        var definitions = new LinkedHashMap<String, List<Scalar>>();
+        int line = 1;
+        int counted = 0;
+        while (reader.hasNext()) {
+            for (; counted < reader.at; counted++) {
+                line += reader.text.charAt(counted) == '\n' ? 1 : 0;
+            }
+            MatchResult name = reader.name();
+            List<Scalar> values =
+                    definitions.computeIfAbsent(name.group(1), _ -> new ArrayList<>());
+            if (name.group(2) != null) {
+                values.add(
+                        new Scalar(
+                                new Place(file.toString(), line, 1),
+                                name.group(1),
+                                reader.value(),
+                                false,
+                                ""));
+            }
+        }
+        return definitions;
+    }
+
+    private boolean hasNext() {
+        return next(NOTHING).isPresent() && at < text.length();
+    }
+
+    private MatchResult name() {
+        return next(NAME).orElseThrow(() -> wrong("expected NAME=value"));
     }
 
     private static Map<String, String> read(
             Path file, String text, Variables known, Function<String, Optional<String>> earlier) {
         var reader = new DotEnv(file, text, known, earlier);
-        while (reader.next(NOTHING).isPresent() && reader.at < reader.text.length()) {
-            MatchResult name =
-                    reader.next(NAME).orElseThrow(() -> reader.wrong("expected NAME=value"));
+        while (reader.hasNext()) {
+            MatchResult name = reader.name();
             (name.group(2) == null
                             ? known.find(name.group(1)).or(() -> earlier.apply(name.group(1)))
-                            : Optional.of(reader.value()))
+                            : Optional.of(reader.fill(reader.value())))
                     .ifPresent(value -> reader.read.put(name.group(1), value));
         }
         return reader.read;
@@ -80,18 +122,19 @@ final class DotEnv {
         return Optional.of(matcher);
     }
 
+    /// Before interpolation.
     private String value() {
         if (text.startsWith("'", at)) {
-            return quoted('\'');
+            return quoted('\'').replace("$", "$$");
         }
         if (text.startsWith("\"", at)) {
-            return fill(ESCAPE.matcher(quoted('"')).replaceAll(DotEnv::unescaped));
+            return ESCAPE.matcher(quoted('"')).replaceAll(DotEnv::unescaped);
         }
         int end = text.indexOf('\n', at);
         String line = text.substring(at, end < 0 ? text.length() : end);
         at += line.length();
         int comment = line.indexOf(" #");
-        return fill((comment < 0 ? line : line.substring(0, comment)).stripTrailing());
+        return (comment < 0 ? line : line.substring(0, comment)).stripTrailing();
     }
 
     /// Only a backslash in front of the quote itself is taken away.

@@ -73,10 +73,9 @@ record FileConverter(Namespace names, FileKind kind, Environment environment) {
             String variable = file.text("environment");
             String value =
                     environment
-                            .env()
-                            .getOrDefault(
-                                    variable,
-                                    names.compose().variables().apply(variable).orElse(null));
+                            .deploymentVariable(variable)
+                            .or(() -> names.compose().variables().apply(variable))
+                            .orElse(null);
             if (value == null) {
                 throw new BeltException.InvalidInput(
                         YamlProblem.BAD_VALUE,

@@ -5,6 +5,7 @@ import belt.core.yaml.YamlNode;
 import belt.core.yaml.YamlProblem;
 import belt.model.Dialect;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -39,31 +40,24 @@ public final class Interpolation {
         return filled;
     }
 
-    /// Reads files in the format of `.env`, the last of which wins.
+    /// Reads a `.env` file as Compose does.
     ///
-    /// @param over the variables that win over the files' own where a value refers to one
-    /// @param under those that lose
-    /// @param strict whether a reference to an unset variable is an error
-    public static Map<String, String> readFiles(
-            List<Path> files,
-            Function<String, Optional<String>> over,
-            Function<String, Optional<String>> under,
-            boolean strict) {
-        var read = new HashMap<String, String>();
+    /// @param shell wins over the file's own variables where a value refers to one
+    public static Map<String, String> readDotEnv(
+            Path file, Function<String, Optional<String>> shell) {
+        return DotEnv.readWithAnyLineEnds(
+                file, new Variables(Dialect.COMPOSE, Findings.none(), shell));
+    }
+
+    /// The values of each name in files with the format of `.env`, in their order and before interpolation.
+    public static Map<String, List<YamlNode.Scalar>> readDefinitions(List<Path> files) {
+        var all = new HashMap<String, List<YamlNode.Scalar>>();
         for (Path file : files) {
-            var findings = Findings.none();
-            read.putAll(
-                    DotEnv.readWithAnyLineEnds(
-                            file,
-                            new Variables(Dialect.COMPOSE, findings, over),
-                            name ->
-                                    Optional.ofNullable(read.get(name))
-                                            .or(() -> under.apply(name))));
-            if (strict) {
-                requireSet(file.toString(), findings);
-            }
+            DotEnv.definitions(file)
+                    .forEach((name, values) ->
+                            all.computeIfAbsent(name, _ -> new ArrayList<>()).addAll(values));
         }
-        return read;
+        return all;
     }
 
     private static void requireSet(String where, Findings findings) {

@@ -99,18 +99,14 @@ public final class ProjectConverter {
 
     private static PrivateFiles privateFiles(Compose compose, Environment environment) {
         return new PrivateFiles(
-                Stream.concat(
-                                compose.section("secrets").values().stream()
-                                        .filter(secret -> secret.has("file"))
-                                        .map(secret -> Path.of(secret.text("file"))),
-                                environment.project().stream()
-                                        .flatMap(project ->
-                                                project
-                                                        .variables()
-                                                        .foreignFiles()
-                                                        .keySet()
-                                                        .stream()))
+                compose.section("secrets").values().stream()
+                        .filter(secret -> secret.has("file"))
+                        .map(secret -> Path.of(secret.text("file")))
                         .toList(),
+                environment
+                        .project()
+                        .map(project -> project.variables().foreignFiles().keySet())
+                        .orElse(Set.of()),
                 Stream.of(compose.section("services"), compose.inactive())
                         .flatMap(services -> services.values().stream())
                         .flatMap(service -> service.objects("volumes").stream())
@@ -142,7 +138,32 @@ public final class ProjectConverter {
         return new StackSpec(stack.name(), stack.networks(), stack.files(), all, stack.source());
     }
 
+    /// The files that the stack uses as secrets and configs, or mounts.
+    private List<Path> namedFiles(Environment environment) {
+        var named = new ArrayList<Path>();
+        for (FileKind kind : FileKind.values()) {
+            var converter = new FileConverter(names, kind, environment);
+            compose.section(converter.section())
+                    .forEach((key, file) -> {
+                        if (file.has("file")
+                                && (!compose.dialect().has(Rule.LENIENT_FILES)
+                                        || converter.isUsed(key)
+                                        || compose.isBuildSecret(key))) {
+                            named.add(Path.of(file.text("file")));
+                        }
+                    });
+        }
+        compose.section("services").values().stream()
+                .flatMap(service -> service.objects("volumes").stream())
+                .filter(mount -> mount.text("type").equals("bind"))
+                .forEach(mount -> named.add(Path.of(mount.text("source"))));
+        return named;
+    }
+
     private StackSpec convert(Environment environment) {
+        environment
+                .project()
+                .ifPresent(project -> project.requireOwnFiles(namedFiles(environment)));
         for (FileKind kind : FileKind.values()) {
             var converter = new FileConverter(names, kind, environment);
             compose.section(converter.section())

@@ -1,6 +1,8 @@
 package belt.operations.applications.compose;
 
 import belt.core.BeltException;
+import belt.core.ByteSize;
+import belt.core.LimitedInput;
 import belt.model.Dialect;
 import belt.model.Dialect.Rule;
 import java.nio.file.Path;
@@ -96,6 +98,11 @@ final class Variables {
                 int end = nameEnd(text, dollar + 1);
                 filled.append(end == dollar + 1 ? "$" : plain(text.substring(dollar + 1, end)));
                 at = end;
+            }
+            if (filled.length() > LimitedInput.DEFINITION_BYTES) {
+                throw new IllegalArgumentException(
+                        "the value is larger than the limit of "
+                                + new ByteSize(LimitedInput.DEFINITION_BYTES));
             }
             dollar = text.indexOf('$', at);
         }

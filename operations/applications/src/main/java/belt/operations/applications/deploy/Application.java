@@ -14,6 +14,7 @@ import belt.operations.applications.compose.ProjectReader;
 import belt.operations.applications.compose.ServiceGraph;
 import belt.operations.applications.project.ProjectPlan;
 import belt.operations.applications.relocation.PlannedNode;
+import belt.operations.applications.stack.EnvironmentLabel;
 import belt.operations.applications.stack.Leftovers;
 import belt.operations.applications.stack.LiveStack;
 import belt.operations.applications.stack.ProjectContext;
@@ -51,13 +52,18 @@ public final class Application {
     private final StackPlanner planner;
     private final Restarts restarts;
 
+    /// The name of the selected environment; empty if there is none.
+    private final String environment;
+
     private Application(
             Reporter out,
             Compose compose,
             StackSpec spec,
             ImageLogins logins,
             StackPlanner planner,
-            Restarts restarts) {
+            Restarts restarts,
+            String environment) {
+        this.environment = environment;
         this.out = out;
         this.compose = compose;
         this.spec = spec;
@@ -94,10 +100,11 @@ public final class Application {
                             RegistryLogins.available(environment, spec, out::detail),
                             Images.LoginScope.STORED);
         }
+        String selected = environment.environmentName();
         return new Application(
                 out,
                 compose,
-                spec,
+                selected.isEmpty() ? spec : spec.withLabel(EnvironmentLabel.NAME, selected),
                 logins,
                 new StackPlanner(
                         out,
@@ -112,7 +119,8 @@ public final class Application {
                                 compose.inactiveServices().stream()
                                         .map(key -> compose.serviceName(name, key))
                                         .collect(Collectors.toSet()))),
-                Restarts.ALWAYS);
+                Restarts.ALWAYS,
+                selected);
     }
 
     public StackSpec spec() {
@@ -125,15 +133,16 @@ public final class Application {
 
     /// @param pulls replaces the pull policies of the files, by service name
     public Application withPulls(Map<String, PullPolicy> pulls) {
-        return new Application(out, compose, spec.withPulls(pulls), logins, planner, restarts);
+        return new Application(
+                out, compose, spec.withPulls(pulls), logins, planner, restarts, environment);
     }
 
     public Application withSpec(StackSpec other) {
-        return new Application(out, compose, other, logins, planner, restarts);
+        return new Application(out, compose, other, logins, planner, restarts, environment);
     }
 
     public Application withRestarts(Restarts when) {
-        return new Application(out, compose, spec, logins, planner, when);
+        return new Application(out, compose, spec, logins, planner, when, environment);
     }
 
     /// The steps for a cluster that does not exist yet.
@@ -150,6 +159,7 @@ public final class Application {
             StackPlanner.Options options,
             Set<String> recreated)
             throws InterruptedException {
+        EnvironmentLabel.requireSelected(live, spec.name(), environment);
         if (restarts == Restarts.NEVER
                 || !compose.dialect().has(Dialect.Rule.CONTAINER_LIFECYCLE)) {
             return new ProjectPlan(

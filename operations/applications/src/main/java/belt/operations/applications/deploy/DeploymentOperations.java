@@ -83,6 +83,11 @@ public record DeploymentOperations(
                         });
     }
 
+    /// Empty for a deployment of objects that belong to no stack.
+    public String stack(String id) throws InterruptedException {
+        return require(id).value().header().stack();
+    }
+
     private TypedResource<DeploymentState> require(String id) throws InterruptedException {
         List<TypedResource<DeploymentState>> all = stored().reversed();
         return all.stream()

@@ -138,7 +138,10 @@ final class BuildFolder {
                             .or(() ->
                                     Optional.of(Withheld.VARIABLES)
                                             .filter(_ -> selection.variableFiles().contains(path)))
-                            .filter(kind -> kind == Withheld.BUILD_SECRET || !ignore.asksFor(name));
+                            .filter(kind ->
+                                    kind == Withheld.BUILD_SECRET
+                                            || kind == Withheld.OTHER_ENVIRONMENT
+                                            || !ignore.asksFor(name));
             if (reason.isPresent()) {
                 omitted.put(name, reason.get());
             } else {

@@ -228,10 +228,15 @@ public final class BuildSource {
                                         "cannot copy %s: %s is %s, which is excluded from the build context"
                                                 .formatted(path.text(), name, kind)))
                         .withDetail(
-                                kind == Withheld.BUILD_SECRET
-                                        ? "read it with RUN --mount=type=secret instead"
-                                        : "to put it into the image anyway, add the line !%s to %s"
-                                                .formatted(name, file.ignoreFile()));
+                                switch (kind) {
+                                    case BUILD_SECRET ->
+                                            "read it with RUN --mount=type=secret instead";
+                                    case OTHER_ENVIRONMENT ->
+                                            "pass the values with env_file or build arguments instead";
+                                    default ->
+                                            "to put it into the image anyway, add the line !%s to %s"
+                                                    .formatted(name, file.ignoreFile());
+                                });
             }
         }
     }

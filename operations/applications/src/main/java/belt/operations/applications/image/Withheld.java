@@ -8,6 +8,7 @@ public enum Withheld {
     BUILD_SECRET("a build secret"),
     SECRET("the file of a secret"),
     VARIABLES("a file of variables that Git does not track"),
+    OTHER_ENVIRONMENT("another environment's variable file"),
     DUMP("a dump");
 
     /// Classifies the files of a project.

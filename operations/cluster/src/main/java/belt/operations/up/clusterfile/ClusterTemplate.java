@@ -19,6 +19,7 @@ public final class ClusterTemplate {
     public static final List<String> NAMES =
             List.of("belt.yaml", "belt.yml", "belt.yaml.peb", "belt.yml.peb");
 
+    /// The keys that Pebble must not generate.
     private static final List<String> HEADER =
             Stream.concat(ClusterFileKeys.SETTINGS.stream(), ClusterFileKeys.TARGET.stream())
                     .toList();
@@ -39,7 +40,8 @@ public final class ClusterTemplate {
         this.label = label;
         this.text = text;
         this.shell = shell;
-        this.written = isPebble() ? header() : YamlNode.read(label, text);
+        this.written =
+                isPebble() ? TemplateHeader.read(label, text, HEADER) : YamlNode.read(label, text);
         this.merged = merge(written);
         this.environments =
                 find(ClusterFileKeys.ENVIRONMENTS)
@@ -67,17 +69,6 @@ public final class ClusterTemplate {
 
     public static ClusterTemplate read(Path file, Function<String, Optional<String>> shell) {
         return new ClusterTemplate(file.toString(), OperatorFile.text(file), shell);
-    }
-
-    private YamlNode header() {
-        return TemplateHeader.read(label, text, HEADER, plainKeys());
-    }
-
-    /// The keys that Pebble must not generate.
-    private List<String> plainKeys() {
-        return ("\n" + text).contains("\n" + ClusterFileKeys.ENVIRONMENTS + ":")
-                ? HEADER
-                : ClusterFileKeys.SETTINGS;
     }
 
     private static YamlNode merge(YamlNode root) {
@@ -149,7 +140,7 @@ public final class ClusterTemplate {
             return merged;
         }
         YamlNode root = merge(YamlTemplate.render(label, text, variables::findTyped));
-        for (String key : plainKeys()) {
+        for (String key : HEADER) {
             Optional<YamlNode> rendered = find(root, key);
             if (!YamlTrees.areEqual(rendered.orElse(null), find(key).orElse(null))) {
                 throw TemplateHeader.notPlain(rendered.orElse(root).place(), key);

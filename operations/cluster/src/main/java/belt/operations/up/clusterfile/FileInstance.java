@@ -15,15 +15,18 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// A cluster file together with its variables, for one of its environments if it has any. Files are read only when a variable is needed.
 public final class FileInstance {
@@ -35,6 +38,7 @@ public final class FileInstance {
     private final Function<String, Optional<String>> shell;
     private final Set<String> fromShell = new ConcurrentSkipListSet<>();
     private final Set<String> overridden = new ConcurrentSkipListSet<>();
+    private final Set<String> ignored = new ConcurrentSkipListSet<>();
     private final Set<Path> dotEnvRead = new ConcurrentSkipListSet<>();
     private final Layer ownName;
     private final Layer ownInline;
@@ -51,6 +55,11 @@ public final class FileInstance {
     /// Without files, which may be missing for the other environments.
     private final FileVariables fileless;
 
+    /// For the paths under `env_file`, which cannot depend on any of those files.
+    private final FileVariables locating;
+
+    private @Nullable Set<String> namesInFiles;
+
     /// @param environment empty for a file without environments
     FileInstance(
             ClusterTemplate template,
@@ -65,15 +74,17 @@ public final class FileInstance {
                                 ? Optional.of(environment)
                                 : Optional.empty();
         this.ownInline = overriding(FileVariables.inline(entries(own(ClusterFileKeys.VARIABLES))));
-        Layer exported = (name, _) -> findExported(name).map(value -> value);
         Layer inline = FileVariables.inline(entries(template.find(ClusterFileKeys.VARIABLES)));
+        this.locating =
+                new FileVariables(
+                        List.of(ownName, ownInline, exported(FileInstance::definesInline), inline));
+        Layer exported = exported(FileInstance::defines);
         this.fileless = new FileVariables(List.of(ownName, ownInline, exported, inline));
-        this.ownFiles = overriding(FileVariables.files(this::ownPaths, this::readOwnFiles));
-        Layer files = FileVariables.files(this::commonPaths, this::readCommonFiles);
+        this.ownFiles = overriding(FileVariables.files(this::ownPaths));
+        Layer files = FileVariables.files(this::commonPaths);
         this.declared =
                 new FileVariables(List.of(ownName, ownInline, ownFiles, exported, inline, files));
-        this.common =
-                List.of(exported, inline, files, FileVariables.files(List::of, this::readDotEnv));
+        this.common = List.of(exported, inline, files, FileVariables.lazy(this::readDotEnv));
         this.variables = over(ownName, ownInline, ownFiles);
     }
 
@@ -93,6 +104,41 @@ public final class FileInstance {
         };
     }
 
+    /// The shell, without the variables that only other environments define.
+    private Layer exported(BiPredicate<FileInstance, String> defines) {
+        return (name, _) -> {
+            if (!environment.isEmpty()
+                    && shell.apply(name).isPresent()
+                    && !defines.test(this, name)
+                    && template.instances().stream().anyMatch(other -> defines.test(other, name))) {
+                ignored.add(name);
+                return Optional.empty();
+            }
+            return findExported(name).map(value -> value);
+        };
+    }
+
+    private boolean definesInline(String name) {
+        return findOwnVariable(name).isPresent();
+    }
+
+    private boolean defines(String name) {
+        return definesInline(name) || namesInFiles().contains(name);
+    }
+
+    /// Of those of its own files that this operator can read.
+    private synchronized Set<String> namesInFiles() {
+        if (namesInFiles == null) {
+            var names = new HashSet<String>();
+            for (Path file : findResolved(() -> Optional.of(ownPaths())).orElse(List.of())) {
+                findResolved(() -> Optional.of(Interpolation.readDefinitions(List.of(file))))
+                        .ifPresent(definitions -> names.addAll(definitions.keySet()));
+            }
+            namesInFiles = names;
+        }
+        return namesInFiles;
+    }
+
     /// Looks a variable up in the shell alone, as a file that is not a template does.
     Optional<String> findExported(String name) {
         Optional<String> value = shell.apply(name);
@@ -101,20 +147,11 @@ public final class FileInstance {
     }
 
     private List<Path> ownPaths() {
-        return paths(own(ClusterFileKeys.ENV_FILE), fileless);
+        return paths(own(ClusterFileKeys.ENV_FILE), locating);
     }
 
     private List<Path> commonPaths() {
-        return paths(template.find(ClusterFileKeys.ENV_FILE), fileless);
-    }
-
-    private Map<String, String> readOwnFiles() {
-        return Interpolation.readFiles(ownPaths(), _ -> Optional.empty(), fileless::findText, true);
-    }
-
-    private Map<String, String> readCommonFiles() {
-        return Interpolation.readFiles(
-                commonPaths(), this::findExported, _ -> Optional.empty(), true);
+        return paths(template.find(ClusterFileKeys.ENV_FILE), locating);
     }
 
     private Map<String, String> readDotEnv() {
@@ -123,8 +160,7 @@ public final class FileInstance {
             return Map.of();
         }
         dotEnvRead.add(file);
-        return Interpolation.readFiles(
-                List.of(file), this::findExported, _ -> Optional.empty(), false);
+        return Interpolation.readDotEnv(file, this::findExported);
     }
 
     private boolean replacesDotEnv() {
@@ -204,7 +240,7 @@ public final class FileInstance {
         return environment.isEmpty() ? variables : fileless;
     }
 
-    /// The cluster's name; empty if the key is missing or Pebble generates it.
+    /// The cluster's name; empty if the key is missing.
     public Optional<String> findCluster() {
         return key("cluster").map(node -> fill(node, "", naming()).read(ClusterFileReader::name));
     }
@@ -371,15 +407,22 @@ public final class FileInstance {
             for (FileInstance other : template.instances()) {
                 findResolved(() -> Optional.of(other.allPaths()))
                         .ifPresent(files ->
-                                files.forEach(file -> foreign.put(file, other.environment)));
+                                files.forEach(file ->
+                                        foreign.put(
+                                                ProjectSettings.real(file), other.environment)));
             }
-            allPaths().forEach(foreign::remove);
+            allPaths().forEach(file -> foreign.remove(ProjectSettings.real(file)));
             return foreign;
         }
 
         @Override
         public Set<String> takenFromShell() {
             return fromShell;
+        }
+
+        @Override
+        public Set<String> ignoredInShell() {
+            return ignored;
         }
 
         @Override

@@ -2,12 +2,14 @@ package belt.operations.up.clusterfile;
 
 import belt.core.BeltException;
 import belt.core.yaml.YamlNode;
+import belt.core.yaml.YamlNode.Scalar;
 import belt.core.yaml.YamlProblem;
 import belt.operations.applications.compose.Interpolation;
 import belt.operations.workspace.state.SecretWords;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -28,7 +30,18 @@ final class FileVariables {
 
     private record Lookup(int layer, String name) {}
 
+    private static final int MAX_DEPTH = 50;
+    private static final int MAX_REFERENCES = 50_000;
+    private static final int MAX_CHARACTERS = 50_000_000;
+
     private final List<Layer> layers;
+
+    /// The results of the lookups that are not nested in another.
+    private final Map<String, Optional<Object>> found = new HashMap<>();
+
+    private int depth;
+    private int references;
+    private long characters;
 
     /// A value that refers to its own name gets that of the next layer.
     private final Set<Lookup> open = new HashSet<>();
@@ -49,17 +62,39 @@ final class FileVariables {
                                         node, scalar -> Interpolation.fill(scalar, all::findText)));
     }
 
+    /// The key `env_file`. Its values refer to other variables as those of {@link #inline} do.
+    static Layer files(Supplier<List<Path>> files) {
+        return new Layer() {
+            private @Nullable List<Path> listed;
+            private final Map<List<Path>, Map<String, List<Scalar>>> read = new HashMap<>();
+
+            @Override
+            public synchronized Optional<Object> find(String name, FileVariables all) {
+                if (listed == null) {
+                    listed = files.get();
+                }
+                // Commands such as compose logs look up only these, and must work in a new clone.
+                List<Path> paths =
+                        name.startsWith("COMPOSE_")
+                                ? listed.stream().filter(Files::exists).toList()
+                                : listed;
+                List<Scalar> values =
+                        read.computeIfAbsent(paths, Interpolation::readDefinitions)
+                                .getOrDefault(name, List.of());
+                return values.isEmpty()
+                        ? Optional.empty()
+                        : Optional.of(all.fillLast(name, values));
+            }
+        };
+    }
+
     /// @param reader is called once, when a variable is first needed
-    static Layer files(Supplier<List<Path>> files, Supplier<Map<String, String>> reader) {
+    static Layer lazy(Supplier<Map<String, String>> reader) {
         return new Layer() {
             private @Nullable Map<String, String> read;
 
             @Override
             public synchronized Optional<Object> find(String name, FileVariables all) {
-                // Commands such as compose logs look up only these, and must work in a new clone.
-                if (name.startsWith("COMPOSE_") && !files.get().stream().allMatch(Files::exists)) {
-                    return Optional.empty();
-                }
                 if (read == null) {
                     read = reader.get();
                 }
@@ -68,7 +103,76 @@ final class FileVariables {
         };
     }
 
+    /// A value that refers to its own name gets the one before it.
+    private String fillLast(String name, List<Scalar> values) {
+        List<Scalar> earlier = values.subList(0, values.size() - 1);
+        return Interpolation.fill(
+                values.getLast(),
+                other ->
+                        other.equals(name) && !earlier.isEmpty()
+                                ? nested(
+                                        name,
+                                        () -> Optional.of(counted(name, fillLast(name, earlier))))
+                                : findText(other));
+    }
+
     synchronized Optional<Object> find(String name) {
+        if (depth > 0) {
+            return nested(name, () -> search(name));
+        }
+        Optional<Object> value = found.get(name);
+        if (value == null) {
+            value = nested(name, () -> search(name));
+            found.put(name, value);
+        }
+        return value;
+    }
+
+    private <T> T nested(String name, Supplier<T> lookup) {
+        if (depth >= MAX_DEPTH) {
+            throw exceeded(name, MAX_DEPTH + " levels of references");
+        }
+        if (++references > MAX_REFERENCES) {
+            throw exceeded(name, MAX_REFERENCES + " references in all");
+        }
+        depth++;
+        try {
+            return lookup.get();
+        } catch (LimitExceeded e) {
+            throw depth == 1 ? refusal(name, e.limit) : e;
+        } finally {
+            depth--;
+        }
+    }
+
+    private synchronized String counted(String name, String text) {
+        characters += text.length();
+        if (characters > MAX_CHARACTERS) {
+            throw exceeded(name, MAX_CHARACTERS + " characters in all");
+        }
+        return text;
+    }
+
+    private RuntimeException exceeded(String name, String limit) {
+        return depth == 0 ? refusal(name, limit) : new LimitExceeded(limit);
+    }
+
+    private static BeltException refusal(String name, String limit) {
+        return new BeltException.InvalidInput(
+                YamlProblem.BAD_VALUE, "the variable " + name + " exceeds the limit of " + limit);
+    }
+
+    /// Passes the nested references, each of which would add its place to a {@link BeltException}.
+    private static final class LimitExceeded extends RuntimeException {
+        private static final long serialVersionUID = 1;
+        private final String limit;
+
+        LimitExceeded(String limit) {
+            this.limit = limit;
+        }
+    }
+
+    private Optional<Object> search(String name) {
         for (int i = 0; i < layers.size(); i++) {
             var lookup = new Lookup(i, name);
             if (open.add(lookup)) {
@@ -92,7 +196,7 @@ final class FileVariables {
         return find(name)
                 .map(value -> {
                     if (value instanceof String text) {
-                        return text;
+                        return counted(name, text);
                     }
                     throw new BeltException.InvalidInput(
                             YamlProblem.BAD_VALUE,

@@ -13,10 +13,10 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param secrets the values of the variables whose names look like those of secrets
 public record RenderedFile(YamlNode root, Set<String> secrets) {
-    /// The keys of a service that every operator can see in the cluster.
+    /// The keys of a service that hold no secrets, apart from the labels under `deploy`.
     private static final Pattern PUBLIC =
             Pattern.compile(
-                    "\\.services\\.[^.]+\\.(image|runtime|replicas|mode|ports|constraints|labels|memory|cpus|deploy|networks)(\\..*)?");
+                    "\\.services\\.[^.]+\\.(image|runtime|replicas|mode|ports|constraints|memory|cpus|deploy|networks)(\\..*)?");
 
     public RenderedFile {
         secrets = Set.copyOf(secrets);
@@ -58,6 +58,7 @@ public record RenderedFile(YamlNode root, Set<String> secrets) {
                 || !SecretWords.redacted(text).equals(text)
                 || (scalar.isComputed()
                         && (secrets.stream().anyMatch(text::contains)
+                                || (path + ".").contains(".labels.")
                                 || (path.startsWith(".services.")
                                         && !PUBLIC.matcher(path).matches())));
     }

@@ -22,9 +22,8 @@ final class TemplateHeader {
 
     private TemplateHeader() {}
 
-    /// @param keys those to read, if they are plain YAML
-    /// @param required those among them that must be plain YAML
-    static YamlNode read(String label, String text, List<String> keys, List<String> required) {
+    /// @param keys those to read, which must be plain YAML
+    static YamlNode read(String label, String text, List<String> keys) {
         List<Section> sections = sections(text);
         boolean hasAliases =
                 sections.stream()
@@ -32,7 +31,7 @@ final class TemplateHeader {
         var header = new StringBuilder();
         int line = 1;
         for (Section section : sections) {
-            if (!section.plain() && required.contains(section.key())) {
+            if (!section.plain() && keys.contains(section.key())) {
                 throw notPlain(new Place(label, line, 1), section.key());
             }
             boolean wanted =

@@ -315,9 +315,59 @@ class ClusterTemplateTest {
         for (String text :
                 List.of(
                         "variables: {A: '{{ 1 }}'}",
+                        "project: {{ '.' }}",
                         "{% if true %}\nenv_file: a.env\n{% endif %}",
                         "variables:\n  A: 1\n{% if true %}\n  B: 2\n{% endif %}")) {
             assertThat(error(PEBBLE, HEAD + text)).contains("Pebble cannot generate the key");
+        }
+    }
+
+    @Test
+    void theClusterIsKnownWithoutRendering() {
+        shell.put("NAME", "a");
+        assertThat(error(PEBBLE, HEAD.replace("cluster: a", "cluster: {{ NAME }}")))
+                .contains("Pebble cannot generate the key cluster");
+    }
+
+    @Test
+    void templatesThatGrowWithoutBoundsAreRejected() throws IOException {
+        write("twice.peb", "{% include 'twice.peb' with {'s': \"#{s}#{s}\"} %}");
+        String doubling = "{% set s = 'a' %}{% for i in 1..99 %}{% set s = VALUE %}{% endfor %}";
+        for (String text :
+                List.of(
+                        "{% for i in 1..9999 %}{% for j in 1..9999 %}{% endfor %}{% endfor %}",
+                        doubling.replace("VALUE", "s ~ s"),
+                        doubling.replace("VALUE", "[s, s]"),
+                        "{% set s = 'a' %}{% include 'twice.peb' %}",
+                        "{% set s = range(1, 99999) | join %}{{ s | replace({'1': s}) }}",
+                        "{{ '%2000000000s' | format('a') }}")) {
+            assertThat(error(PEBBLE, HEAD + text)).as(text).contains("exceeds the limit of");
+        }
+        assertThat(
+                        read(
+                                        PEBBLE,
+                                        HEAD
+                                                + "  - name: w{{ UNSET | default(1 + 2) }}{{ 'a-b' | replace({'-': 'c'}) }}{{ '%02d' | format(7) }}{% if 1 < 2 and [1] contains 1 %}x{% endif %}")
+                                .names())
+                .contains("w3acb07x");
+    }
+
+    @Test
+    void variablesThatGrowWithoutBoundsAreRejected() throws IOException {
+        String file = HEAD + "  - {name: w, labels: {a: '${A40}'}}\n";
+        var lines = new StringBuilder("  A0: ab\n");
+        for (int i = 0; i < 40; i++) {
+            lines.append("  A%d: ${A%d}${A%d}\n".formatted(i + 1, i, i));
+        }
+        write(".env", lines.toString());
+        write("self.env", "A40=\n" + "A40=${A40}${A40}\n".repeat(40));
+        for (String source :
+                List.of(
+                        "variables:\n" + lines,
+                        "env_file: .env",
+                        "env_file: self.env",
+                        "variables: {}")) {
+            assertThat(error(PLAIN, file + source)).contains("the limit of").hasSizeLessThan(300);
         }
     }
 
@@ -329,11 +379,12 @@ class ClusterTemplateTest {
                                 PEBBLE,
                                 HEAD
                                         + """
-                                          - {name: w, labels: {a: "is ${API_TOKEN}"}}
+                                          - {name: w, labels: {a: "is ${API_TOKEN}", b: "${A}"}}
                                         alerts: {heartbeat: "https://a.test/hunter3", webhooks: {a: {url: "${HOOK}"}}}
                                         services:
                                           web:
                                             image: app:${TAG}
+                                            labels: {auth: "${A}"}
                                             command: run {{ A | upper }}
                                             env: {A: "${A}", DB_PASSWORD: hunter4, MODE: $$fast}
                                         """)
