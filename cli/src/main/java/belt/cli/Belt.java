@@ -3,10 +3,12 @@ package belt.cli;
 import belt.cli.command.Call;
 import belt.cli.command.Catalog;
 import belt.cli.command.Command;
+import belt.cli.command.EnvironmentSelection;
 import belt.cli.command.Exit;
 import belt.cli.command.Globals;
 import belt.cli.command.LockoutWatch;
 import belt.cli.command.PlanInputs;
+import belt.cli.command.ProjectSelection;
 import belt.cli.command.Spec;
 import belt.cli.command.Tree;
 import belt.cli.command.UnusedOptions;
@@ -245,7 +247,8 @@ public final class Belt {
         if (call.get(Globals.VERBOSE) > 1) {
             endEcho = Logs.echoTo(io.err());
         }
-        UnusedOptions.check(call);
+        Call selected = EnvironmentSelection.apply(call);
+        UnusedOptions.check(selected);
         if (spec.group() != Spec.Group.BELT
                 && io.environment().variable(PipelineCredential.VARIABLE).isEmpty()) {
             io.environment()
@@ -254,7 +257,7 @@ public final class Belt {
         }
         int exit;
         try (call) {
-            exit = execute(command, call);
+            exit = execute(command, ProjectSelection.apply(selected));
         } finally {
             call.out().endResults();
         }

@@ -53,6 +53,7 @@ public final class Main {
                 Path.of(System.getProperty("belt.home", directory.toString())),
                 InstantSource.system(),
                 new TerminalWidth(System.getenv("COLUMNS")),
-                sudo);
+                sudo,
+                Optional.empty());
     }
 }

@@ -3,6 +3,7 @@ package belt.cli.command.compose;
 import belt.cli.command.Call;
 import belt.cli.command.Globals;
 import belt.cli.command.Opt;
+import belt.cli.command.PlanHeading;
 import belt.cli.command.Spec;
 import belt.cli.problem.CliProblem;
 import belt.client.ClusterClient;
@@ -96,6 +97,7 @@ final class DeployOptions {
                                             overrides),
                             () -> Reading.storedNames(connection.await(), project.name(call)));
             application.compose().notices().forEach(call.out()::warnOnce);
+            PlanHeading.show(call, application.compose(), application.spec().services().values());
             manager = connection.await();
         }
         Compose compose = application.compose();

@@ -11,6 +11,7 @@ import belt.cli.command.Spec;
 import belt.core.BeltException;
 import belt.operations.workspace.state.SecretWords;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -48,7 +49,7 @@ final class PlanCommand implements Command {
     public int run(Call call) {
         List<String> words = call.arguments();
         // These options limit what the command changes, so they are saved with it.
-        List<String> command =
+        List<String> limited =
                 PlannedCommand.withOptions(
                         call,
                         words.size() > 1 && words.getFirst().equals("belt")
@@ -57,6 +58,10 @@ final class PlanCommand implements Command {
                         Globals.NODES,
                         Globals.CANARY,
                         Globals.MAX_FAIL);
+        var command = new ArrayList<String>();
+        call.find(Globals.ENVIRONMENT)
+                .ifPresent(name -> command.addAll(List.of(Globals.ENVIRONMENT.longName(), name)));
+        command.addAll(limited);
         boolean kept = call.find(save).isPresent();
         if (kept && !SecretWords.redacted(command).equals(command)) {
             throw new BeltException.InvalidInput(

@@ -9,6 +9,7 @@ import belt.cli.problem.CliProblem;
 import belt.core.BeltException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /// The command line that `belt plan` or `belt apply` runs.
 ///
@@ -16,7 +17,9 @@ import java.util.List;
 public record PlannedCommand(Spec spec, Values values) {
     /// Whether the command leaves the choice of the cluster to its caller.
     boolean usesCurrentCluster() {
-        return spec.target().usesCurrentCluster() && !values.given(Globals.CONTEXT);
+        return spec.target().usesCurrentCluster()
+                && !values.given(Globals.CONTEXT)
+                && !values.given(Globals.ENVIRONMENT);
     }
 
     /// @throws BeltException.InvalidInput if the command's options would override those of `plan` or `apply`
@@ -24,6 +27,18 @@ public record PlannedCommand(Spec spec, Values values) {
         if (caller.given(Globals.CONTEXT)) {
             values.find(Globals.CONTEXT)
                     .ifPresent(name -> caller.requireSelected(name, "the command"));
+        }
+        Optional<String> own = values.find(Globals.ENVIRONMENT);
+        Optional<String> selected = caller.find(Globals.ENVIRONMENT);
+        if (own.isPresent() && selected.isPresent() && !own.equals(selected)) {
+            throw new BeltException.InvalidInput(
+                            CliProblem.OTHER_ENVIRONMENT,
+                            "the plan is for environment "
+                                    + own.get()
+                                    + ", but "
+                                    + selected.get()
+                                    + " is selected")
+                    .withDetail("nothing was changed");
         }
         if (values.given(Globals.PLAN) && !values.find(Globals.PLAN).orElseThrow()) {
             throw new BeltException.InvalidInput(

@@ -8,6 +8,7 @@ import belt.operations.applications.compose.ComposeReader;
 import belt.operations.applications.compose.StoredNames;
 import belt.operations.workspace.file.FileProblem;
 import belt.operations.workspace.file.OperatorFile;
+import belt.operations.workspace.invocation.ProjectSettings;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -70,6 +71,10 @@ final class ComposeOptions {
             return given.stream()
                     .map(name -> name.startsWith("~/") ? call.io().path(name).toString() : name)
                     .toList();
+        }
+        List<Path> declared = call.io().project().map(ProjectSettings::files).orElse(List.of());
+        if (!declared.isEmpty()) {
+            return declared.stream().map(Path::toString).toList();
         }
         Path folder = call.io().directory();
         nameUnread(call);

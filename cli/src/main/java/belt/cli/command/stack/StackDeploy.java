@@ -5,6 +5,7 @@ import belt.cli.command.Command;
 import belt.cli.command.Exit;
 import belt.cli.command.Globals;
 import belt.cli.command.Opt;
+import belt.cli.command.PlanHeading;
 import belt.cli.command.Spec;
 import belt.client.ClusterClient;
 import belt.core.BeltException;
@@ -87,6 +88,7 @@ public final class StackDeploy implements Command {
         Application application =
                 reading.settle(() -> Reading.storedNames(connect(call, name), name));
         application.compose().notices().forEach(call.out()::warnOnce);
+PlanHeading.show(call, application.compose(), application.spec().services().values());
         ClusterClient manager =
                 reading.usesVariables() ? call.apis().recentManager() : connect(call, name);
         var options =

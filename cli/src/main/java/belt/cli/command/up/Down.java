@@ -5,6 +5,7 @@ import belt.cli.command.Command;
 import belt.cli.command.DeletedData;
 import belt.cli.command.Execution;
 import belt.cli.command.Exit;
+import belt.cli.command.PlanHeading;
 import belt.cli.command.PromptRecheck;
 import belt.cli.command.Spec;
 import belt.core.Words;
@@ -17,10 +18,12 @@ import belt.operations.up.UpWiring;
 import belt.operations.up.clusterfile.ClusterFile;
 import belt.operations.workspace.WorkspaceWiring;
 import belt.operations.workspace.cluster.ClusterContext;
+import belt.operations.workspace.invocation.ProjectSettings;
 import belt.operations.workspace.invocation.Risk;
 import belt.operations.workspace.state.PipelineCredential;
 import belt.operations.workspace.state.Workspace;
 import belt.provider.Machine;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
@@ -50,6 +53,10 @@ final class Down implements Command {
     }
 
     private static int run(Call call, ClusterFile file) throws InterruptedException {
+        ProjectSettings project = file.source().project();
+        var environments = new ArrayList<>(project.neighbors().keySet());
+        environments.addFirst(project.environment());
+        PlanHeading.showEnvironment(call, String.join(", ", environments));
         Workspace workspace = call.workspace();
         if (workspace.lacks(file.name())) {
             // A credential hides the other clusters, so this one may well exist.
@@ -83,7 +90,12 @@ final class Down implements Command {
                                                 + file.name()
                                                 + " and its "
                                                 + Words.count(machines.size(), "machine")
-                                                + ", including all data?",
+                                                + ", including all data"
+                                                + (environments.size() > 1
+                                                        ? " of the environments "
+                                                                + String.join(", ", environments)
+                                                        : "")
+                                                + "?",
                                         Risk.DATA_LOSS))
                 .checking(recheck::requireUnchanged)
                 .locking(clusterContext, FileArgument.holder(call))

@@ -7,6 +7,7 @@ import belt.cli.command.Globals;
 import belt.cli.command.LockedRun;
 import belt.cli.command.LockoutWatch;
 import belt.cli.command.Opt;
+import belt.cli.command.PlanHeading;
 import belt.cli.command.Spec;
 import belt.cli.command.UnusedOptions;
 import belt.core.BeltException;
@@ -43,6 +44,14 @@ final class Up implements Command {
                     .help(
                             "send your registry credentials to the nodes for images in Compose files");
 
+    private final Opt<Boolean> render =
+            Opt.flag("--render")
+                    .help(
+                            "print the cluster file with its template and variables resolved, and exit");
+    private final Opt<Boolean> showSecrets =
+            Opt.flag("--show-secrets")
+                    .help("with --render, include the values that may be secrets");
+
     private final StarterOptions starter = new StarterOptions();
     private final UpRounds.PlanExecutor executor;
 
@@ -58,7 +67,7 @@ final class Up implements Command {
                         .askingManager()
                         .arguments(FileArgument.SYNTAX)
                         .executingItsPlan()
-                        .options(registryAuth)
+                        .options(registryAuth, render, showSecrets)
                         .example("belt up", "apply belt.yaml in the current directory")
                         .example("belt up quickstart", "start the bundled example")
                         .example(
@@ -79,6 +88,13 @@ final class Up implements Command {
 
     @Override
     public int run(Call call) throws InterruptedException {
+        if (call.given(render) && call.has(render)) {
+            call.out()
+                    .document(
+                            FileArgument.read(call).source().rendered().data(call.has(showSecrets)),
+                            "yaml");
+            return Exit.DONE;
+        }
         UnusedOptions.rejectLimits(call); // before belt.yaml is written
         ClusterFile file =
                 StarterFile.offer(call, starter).orElseGet(() -> FileArgument.read(call));
@@ -91,17 +107,12 @@ final class Up implements Command {
             UnusedOptions.reject(call, Globals.NODES, "the cluster has no nodes yet");
         }
         UnusedOptions.requireKnownHost(call);
+        PlanHeading.showEnvironment(call, file.source().project().environment());
         List<ProviderType> needs = FileProviders.of(call, file);
         ComposePart compose = readProject(call, file);
+        PlanHeading.show(
+                call, file.source().project(), compose.findCompose(), compose.definedServices());
 
-        for (ClusterFile.Service service : file.services()) {
-            if (service.wanted().env().stream().anyMatch(each -> each.contains("${"))) {
-                call.out()
-                        .warn(
-                                service.where()
-                                        + ": ${…} is not expanded; variables are substituted only in Compose files");
-            }
-        }
         boolean fresh = !call.workspace().clusters().contains(file.name());
         ClusterState existing = fresh ? null : call.workspace().require(file.name());
         if (existing == null) {

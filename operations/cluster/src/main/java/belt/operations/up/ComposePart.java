@@ -3,6 +3,7 @@ package belt.operations.up;
 import belt.client.ClusterClient;
 import belt.client.PublishedPort;
 import belt.core.BeltException;
+import belt.core.StackLabel;
 import belt.model.ServiceSpec;
 import belt.model.image.ClusterImage;
 import belt.model.route.Route;
@@ -17,6 +18,7 @@ import belt.operations.applications.image.ImageProblem;
 import belt.operations.applications.image.ServiceBuild;
 import belt.operations.applications.project.FormerStack;
 import belt.operations.applications.service.BackupSpecs;
+import belt.operations.applications.stack.EnvironmentLabel;
 import belt.operations.applications.stack.Leftovers;
 import belt.operations.applications.stack.LiveStack;
 import belt.operations.applications.stack.PortExposure;
@@ -32,6 +34,7 @@ import belt.operations.up.clusterfile.DnsEntry;
 import belt.operations.workspace.cluster.HelloSource;
 import belt.operations.workspace.file.FileProblem;
 import belt.operations.workspace.invocation.Environment;
+import belt.operations.workspace.invocation.ProjectSettings;
 import belt.operations.workspace.invocation.Reporter;
 import belt.operations.workspace.plan.PlannedChange;
 import java.util.ArrayList;
@@ -78,9 +81,9 @@ public final class ComposePart {
     /// @param registryAuth whether nodes pull images with what `docker login` keeps here
     /// @throws BeltException.InvalidInput if one is wrong, or wants a port that the cluster's file gives to a service of its own
     public static ComposePart of(
-            Environment environment, Reporter out, ClusterFile file, boolean registryAuth)
+            Environment operator, Reporter out, ClusterFile file, boolean registryAuth)
             throws InterruptedException {
-        ComposePart part = of(environment, out, file, registryAuth, _ -> Set.of());
+        ComposePart part = of(operator, out, file, registryAuth, _ -> Set.of());
         part.settle(Set::of);
         return part;
     }
@@ -91,12 +94,14 @@ public final class ComposePart {
 
     /// The same for an existing cluster. Valid files need no manager, so that `belt up` can still repair the machines.
     public static ComposePart of(
-            Environment environment,
+            Environment operator,
             Reporter out,
             ClusterFile file,
             boolean registryAuth,
             StoredSecrets stored)
             throws InterruptedException {
+        ProjectSettings settings = file.source().project();
+        Environment environment = operator.withProject(settings);
         Optional<ProjectReader> project =
                 findProject(environment, file).map(found -> new ProjectReader(found, environment));
         if (project.isEmpty() && file.compose().isEmpty()) {
@@ -115,9 +120,7 @@ public final class ComposePart {
                                     Application.read(
                                                     environment,
                                                     out,
-                                                    compose.name().isEmpty()
-                                                            ? file.name()
-                                                            : compose.name(),
+                                                    stackName(file, compose.name()),
                                                     compose,
                                                     registryAuth)
                                             .withRestarts(Application.Restarts.WITH_CHANGES);
@@ -127,12 +130,20 @@ public final class ComposePart {
                                     .requireWildcardZones(() -> file.dns().map(DnsEntry::settings));
                             return application;
                         },
-                        () -> stored.names(project.map(ProjectReader::name).orElse(file.name())));
+                        () -> stored.names(project.map(ProjectReader::name).orElseGet(() -> stackName(file, ""))));
         return new ComposePart(
                 file,
                 Optional.of(reading),
                 out,
                 project.filter(reader -> reader.findExplicitName().isEmpty()).isPresent());
+    }
+
+    /// @param own the name in the Compose files, which may be empty
+    private static String stackName(ClusterFile file, String own) {
+        return Stream.of(file.source().project().name(), own)
+                .filter(name -> !name.isEmpty())
+                .findFirst()
+                .orElse(file.name());
     }
 
     private void settle(Reading.Cluster cluster) throws InterruptedException {
@@ -150,6 +161,11 @@ public final class ComposePart {
                 .map(directory ->
                         ComposeFiles.require(
                                 ComposeFiles.Request.in(environment.path(directory)), environment));
+    }
+
+    /// The content of the Compose files.
+    public Optional<Compose> findCompose() {
+        return application.map(Application::compose);
     }
 
     /// The credentials with which nodes pull the stack's images.
@@ -225,7 +241,7 @@ public final class ComposePart {
     }
 
     /// The specs of all services: the file's own and the stack's.
-    List<ServiceSpec> definedServices() {
+    public List<ServiceSpec> definedServices() {
         return Stream.concat(
                         file.services().stream().map(ClusterFile.Service::wanted),
                         spec.stream().flatMap(stack -> stack.services().values().stream()))
@@ -293,8 +309,25 @@ public final class ComposePart {
                 others);
     }
 
-    private boolean isOurs(String service, Map<String, String> labels) {
+    boolean hasEnvironment() {
+        return !file.source().project().environment().isEmpty();
+    }
+
+    /// Whether a service is removed if its stack is not the file's. With environments, such a stack may be that of another branch.
+    private boolean isRemovable(Map<String, String> labels) {
         return labels.containsKey(StackSpec.UP_MARK)
+                && !labels.containsKey(EnvironmentLabel.NAME)
+                && !hasEnvironment();
+    }
+
+    /// Whether a service may belong to another environment on this cluster.
+    boolean isNeighbor(String service, Map<String, String> labels) {
+        return !isOurs(service, labels)
+                && labels.containsKey(hasEnvironment() ? StackLabel.NAME : StackSpec.UP_MARK);
+    }
+
+    private boolean isOurs(String service, Map<String, String> labels) {
+        return isRemovable(labels)
                 || services().contains(service)
                 || spec.filter(stack -> stack.has(labels)).isPresent();
     }
@@ -320,7 +353,7 @@ public final class ComposePart {
         }
         boolean former =
                 currentState.services().values().stream()
-                        .anyMatch(each -> each.live().labels().containsKey(StackSpec.UP_MARK));
+                        .anyMatch(each -> isRemovable(each.live().labels()));
         return spec.isPresent() || former ? compared(apis) : List.of();
     }
 
@@ -330,6 +363,9 @@ public final class ComposePart {
         String name = spec.map(StackSpec::name).orElse("");
         settle(() -> Reading.storedNames(manager, name));
         var plans = new ArrayList<>(StackPlan.abandoned(live, name));
+        plans.removeIf(plan ->
+                live.of(plan.stack()).services().stream()
+                        .anyMatch(each -> isNeighbor(each.name(), each.labels())));
         if (spec.isPresent()) {
             if (unnamed) {
                 if (!plans.isEmpty()) {

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// The folder `.belt/`, found upwards from the working directory: which clusters there are and which is in use. Reading
 /// makes nothing; the folder is created with the first cluster.
@@ -104,7 +105,23 @@ public record Workspace(Path folder, Access access, Optional<ClusterStore> store
                 new BeltException.NotFound(
                         StateProblem.NO_CLUSTER,
                         "there is no cluster named '" + cluster + "' in " + folder);
+        if (isNewClone()) {
+            throw withImportHint(problem);
+        }
         throw (hint.isEmpty() ? problem : problem.withDetail(hint)).withRemedy("belt cluster ls");
+    }
+
+    private boolean isNewClone() {
+        return clusters().isEmpty()
+                && Stream.of("belt.yaml", "belt.yml", "belt.yaml.peb")
+                        .map(folder::resolveSibling)
+                        .anyMatch(Files::exists);
+    }
+
+    private static BeltException withImportHint(BeltException problem) {
+        return problem.withDetail(
+                        "create it with belt up, or, if it exists, ask an admin for the output of belt operator create NAME --print-credential")
+                .withRemedy("belt use --import FILE");
     }
 
     /// The cluster to work on: the one named by `--context`, else the one in use.
@@ -118,6 +135,9 @@ public record Workspace(Path folder, Access access, Optional<ClusterStore> store
         List<String> all = clusters();
         var problem =
                 new BeltException.NotFound(StateProblem.NO_ACTIVE, "there is no active cluster");
+        if (isNewClone()) {
+            throw withImportHint(problem);
+        }
         throw all.isEmpty()
                 ? problem.withDetail("no clusters found in " + folder)
                         .withRemedy("belt up quickstart")

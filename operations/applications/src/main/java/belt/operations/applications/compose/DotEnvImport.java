@@ -35,8 +35,7 @@ public record DotEnvImport(Map<String, Secret> values, Map<String, String> skipp
                 DotEnv.read(
                         file,
                         text,
-                        new Variables(Dialect.COMPOSE, findings, environment::deploymentVariable),
-                        Map.of());
+                        new Variables(Dialect.COMPOSE, findings, environment::deploymentVariable), _ -> Optional.empty());
         if (!findings.unset().isEmpty()) {
             // The name may be the rest of a password.
             throw new BeltException.InvalidInput(

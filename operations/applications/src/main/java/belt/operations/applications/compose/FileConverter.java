@@ -87,8 +87,8 @@ record FileConverter(Namespace names, FileKind kind, Environment environment) {
                     names.compose()
                             .variables()
                             .apply(variable)
-                            .filter(SecretReferences::isOne)
-                            .or(() -> Optional.ofNullable(environment.env().get(variable)))
+                            .filter(text -> !SecretReferences.in(text).isEmpty())
+                            .or(() -> environment.deploymentVariable(variable))
                             .or(() -> names.compose().variables().apply(variable))
                             .orElse(null);
             if (value == null) {

@@ -30,6 +30,7 @@ import belt.operations.workspace.invocation.Environment;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -71,9 +72,14 @@ public final class ProjectConverter {
                 compose.builds().isEmpty()
                         ? List.of()
                         : withheld.untracked(
-                                Stream.concat(
-                                        Stream.of(compose.directory().resolve(".env")),
-                                        compose.variableUse().files().stream()));
+                                Stream.of(
+                                                List.of(compose.directory().resolve(".env")),
+                                                compose.variableUse().files(),
+                                                environment
+                                                        .project()
+                                                        .map(project -> project.variables().files())
+                                                        .orElse(List.of()))
+                                        .flatMap(Collection::stream));
         var variables = new VariableFiles(untracked, compose.variableUse().names()::contains);
         this.sources =
                 compose.dialect().has(Rule.PORTABLE_BUILD_DIGESTS)
@@ -99,6 +105,10 @@ public final class ProjectConverter {
                         .filter(secret -> secret.has("file"))
                         .map(secret -> Path.of(secret.text("file")))
                         .toList(),
+                environment
+                        .project()
+                        .map(project -> project.variables().foreignFiles().keySet())
+                        .orElse(Set.of()),
                 Stream.of(compose.section("services"), compose.inactive())
                         .flatMap(services -> services.values().stream())
                         .flatMap(service -> service.objects("volumes").stream())
@@ -130,7 +140,32 @@ public final class ProjectConverter {
         return new StackSpec(stack.name(), stack.networks(), stack.files(), all, stack.source());
     }
 
+    /// The files that the stack uses as secrets and configs, or mounts.
+    private List<Path> namedFiles(Environment environment) {
+        var named = new ArrayList<Path>();
+        for (FileKind kind : FileKind.values()) {
+            var converter = new FileConverter(names, kind, environment);
+            compose.section(converter.section())
+                    .forEach((key, file) -> {
+                        if (file.has("file")
+                                && (!compose.dialect().has(Rule.LENIENT_FILES)
+                                        || converter.isUsed(key)
+                                        || compose.isBuildSecret(key))) {
+                            named.add(Path.of(file.text("file")));
+                        }
+                    });
+        }
+        compose.section("services").values().stream()
+                .flatMap(service -> service.objects("volumes").stream())
+                .filter(mount -> mount.text("type").equals("bind"))
+                .forEach(mount -> named.add(Path.of(mount.text("source"))));
+        return named;
+    }
+
     private StackSpec convert(Environment environment) {
+        environment
+                .project()
+                .ifPresent(project -> project.requireOwnFiles(namedFiles(environment)));
         for (FileKind kind : FileKind.values()) {
             var converter = new FileConverter(names, kind, environment);
             compose.section(converter.section())

@@ -1,6 +1,8 @@
 package belt.operations.applications.compose;
 
 import belt.core.BeltException;
+import belt.core.ByteSize;
+import belt.core.LimitedInput;
 import belt.model.Dialect;
 import belt.model.Dialect.Rule;
 import java.nio.file.Path;
@@ -117,6 +119,11 @@ final class Variables {
                 String value = end == dollar + 1 ? "$" : plain(text.substring(dollar + 1, end));
                 filled.append(value.isEmpty() ? gap : value);
                 at = end;
+            }
+            if (filled.length() > LimitedInput.DEFINITION_BYTES) {
+                throw new IllegalArgumentException(
+                        "the value is larger than the limit of "
+                                + new ByteSize(LimitedInput.DEFINITION_BYTES));
             }
             dollar = text.indexOf('$', at);
         }

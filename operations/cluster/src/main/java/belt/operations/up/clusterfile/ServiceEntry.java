@@ -30,7 +30,8 @@ final class ServiceEntry {
     private ServiceEntry(String name, YamlNode part) {
         this.part = part;
         this.keys =
-                part.entries(
+                part.entriesBesides(
+                        "x-",
                         Stream.concat(SHORT.stream(), SingleService.keys().stream())
                                 .distinct()
                                 .toList());

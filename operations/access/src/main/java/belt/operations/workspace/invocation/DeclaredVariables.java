@@ -1,0 +1,34 @@
+package belt.operations.workspace.invocation;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/// The variables that a cluster file gives to its project. Their files are read on first use.
+public interface DeclaredVariables {
+    /// The value from the cluster file, its variable files or the shell, whichever wins.
+    Optional<String> find(String name);
+
+    /// Whether no `.env` file is read implicitly.
+    boolean replacesDotEnv();
+
+    /// The files that define the variables, in the order of their precedence.
+    List<Path> sources();
+
+    /// Its files under `env_file`. They must not get into images.
+    List<Path> files();
+
+    /// The variables that the shell has supplied so far.
+    Set<String> takenFromShell();
+
+    /// The variables whose value in the shell the environment has replaced so far.
+    List<String> overriddenInShell();
+
+    /// The variables of the shell that were ignored so far, because only other environments define them.
+    Set<String> ignoredInShell();
+
+    /// The real paths of the files that only other environments read, each with the name of one.
+    Map<Path, String> foreignFiles();
+}
