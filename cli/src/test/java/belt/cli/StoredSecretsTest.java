@@ -6,6 +6,7 @@ import belt.control.secret.StoredSecrets;
 import belt.core.testkit.Needs;
 import belt.daemon.testkit.Await;
 import belt.daemon.testkit.FakeTask;
+import belt.daemon.testkit.FakeTasks;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -453,6 +454,95 @@ class StoredSecretsTest {
         assertThat(belt(ada, 10, "secret import .env")).contains("SECRET_KEY would return");
         belt(ada, 0, UP + CONSENT);
         assertThat(task("shop_web").container().env()).contains("SECRET_KEY=key-one");
+    }
+
+    @Test
+    void valuesAreProtectedWhereverTheyStand() throws IOException {
+        write(
+                home,
+                "compose.yaml",
+                """
+                name: shop
+                services:
+                  web:
+                    image: hello
+                    command: serve --password=${PW:-} ${DEBUG:+--verbose} ${A:-${B:-}}
+                    environment: {DATABASE_URL: "postgres://app:${DB_PASSWORD:-}@db"}
+                    env_file: web.env
+                    FAST
+                """);
+        String file = "SMTP_HOST=mail\nBASE=https://${SITE}/\n";
+        String first = "PW=pw-one\nDB_PASSWORD=db-one\nSITE=shop.test\n";
+        write(home, "web.env", file);
+        deploy(0, first + "DEBUG=1\nB=b\n");
+        deploy(0, first);
+        assertThat(deploy(10, first.replace("pw-one", "")))
+                .contains("option --password of shop_web would become empty");
+        assertThat(deploy(10, first.replace("db-one", "")))
+                .contains("variable DATABASE_URL of shop_web would become empty");
+        assertThat(deploy(10, first.replace("shop.test", "")))
+                .contains("variable BASE of shop_web would lose");
+        write(home, "web.env", file.replace("mail", ""));
+        assertThat(deploy(10, first)).contains("variable SMTP_HOST of shop_web would become empty");
+        write(home, "web.env", file);
+
+        deploy(0, first.replace("-one", "-two"));
+        write(home, "stale.env", first);
+        assertThat(belt(ada, 10, "secret import stale.env"))
+                .contains("secret DB_PASSWORD would return", "secret PW would return");
+        ada.env.put("EXPORTED", "from-the-shell");
+        write(
+                home,
+                "new.env",
+                "DB_PASSWORD=db-two\nURL=//${DB_PASSWORD}\nA=$EXPORTED\nEXPORTED\nB='$b'\n");
+        belt(ada, 0, "secret import new.env");
+        belt(ada, 0, "secret ls --stored -q");
+        assertThat(ada.out.lines()).containsExactly("B", "DB_PASSWORD");
+        belt(ada, 0, UP + " --wait");
+        assertThat(belt(ada, 10, "secret import stale.env"))
+                .contains("secret DB_PASSWORD would return");
+        set(ada, 0, "ALIAS", "db-two");
+    }
+
+    @Test
+    void aFailedRotationPausesAndKeepsTheRollbackTarget() throws IOException {
+        write(
+                home,
+                "compose.yaml",
+                """
+                name: shop
+                services:
+                  web:
+                    image: hello:${TAG}
+                    environment: [TOKEN]
+                    deploy:
+                      replicas: 3
+                      update_config: {monitor: 1ms, failure_action: rollback}
+                      rollback_config: {monitor: 1ms, parallelism: 0}
+                """);
+        set(ada, 0, "TOKEN", "first");
+        deploy(0, "TAG=1");
+        deploy(0, "TAG=2");
+        FakeTasks tasks = world.served().nodes().tasks();
+        tasks.fail(
+                FakeTasks.Step.START,
+                task -> task.container().env().contains("TOKEN=bad"),
+                "denied");
+
+        assertThat(set(ada, 1, "TOKEN", "bad"))
+                .contains("paused for a secret rotation", "belt secret set -p shop");
+        assertThat(tasks.running())
+                .hasSize(2)
+                .allMatch(task -> task.container().env().contains("TOKEN=first"))
+                .allMatch(FakeTask.ofImage("hello:2"));
+        assertThat(belt(ada, 10, "op cancel service/shop_web")).contains("rotates a stored secret");
+
+        set(ada, 0, "TOKEN", "second");
+        belt(ada, 0, "service rollback shop_web");
+        assertThat(tasks.running())
+                .hasSize(3)
+                .allMatch(task -> task.container().env().contains("TOKEN=second"))
+                .allMatch(FakeTask.ofImage("hello:1"));
     }
 
     private String deploy(int exit, String variables) throws IOException {

@@ -4,6 +4,8 @@ import static belt.cli.HostedCluster.words;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import belt.client.ServiceSummary;
+import belt.daemon.testkit.Await;
+import belt.daemon.testkit.FakeTask;
 import belt.spec.json.SpecCodec;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -21,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A team takes one repository through staging and production, which share a cluster. Every value of an environment contains
-/// `of-ENVIRONMENT`, and each command is followed by a search for it in the other.
+/// `of-ENVIRONMENT`, and each command is followed by a search for it in the other, and for retired passwords in new containers.
 @Tag("slow")
 class TeamEnvironmentsTest {
     private static final Map<String, String> PROJECTS =
@@ -55,25 +57,34 @@ class TeamEnvironmentsTest {
                     services:
                       web:
                         image: hello
-                        environment: {SITE: "${SITE}", KEY: "${KEY}", MAIL: "${MAIL:-none}", RELEASE: "${RELEASE:-1}"}
+                        environment: {SITE: "${SITE}", KEY: "${KEY}", MAIL: "${MAIL:-none}", RELEASE: "${RELEASE:-1}", DB: "${DB}"}
                         deploy: {update_config: {monitor: 1ms}, rollback_config: {monitor: 1ms}}
                     """,
                     "debug.yaml",
                     "services: {web: {environment: {DEBUG: flag-of-staging}}}",
                     "staging.env",
-                    "KEY=key-of-staging\n",
+                    "KEY=key-of-staging\nPASSWORD=first-of-staging\nDB=db://app:${PASSWORD}@db\n",
                     ".env",
-                    "KEY=key-of-production\nMAIL=mail-of-production\n");
+                    "KEY=key-of-production\nMAIL=mail-of-production\nPASSWORD=first-of-production\nDB=db://app:${PASSWORD}@db\n");
+    private static final Map<String, String> VARIABLE_FILES =
+            Map.of("staging", "staging.env", "production", ".env");
 
     @TempDir private Path clones;
     private HostedCluster cluster;
     private BeltRun owner;
+    private BeltRun ada;
+    private BeltRun ci;
+
+    /// The number of containers that had been created when the passwords were retired.
+    private int retiredAfter = Integer.MAX_VALUE;
 
     @BeforeEach
     void start() throws IOException, GeneralSecurityException {
         cluster = HostedCluster.startAlone();
         checkOut(cluster.folder());
         owner = cluster.operator();
+        ada = inClone("ada");
+        ci = inClone("ci");
     }
 
     @AfterEach
@@ -82,12 +93,16 @@ class TeamEnvironmentsTest {
     }
 
     @Test
-    void noValueOfOneEnvironmentIsEverFoundInTheOther() throws IOException {
+    void environmentsStayApartAndNoRetiredSecretReturns() throws IOException {
         deployBoth();
         releaseFromThePipeline();
         rollBack();
         letColleaguesJoin();
         keepStagingFromAStaleCheckout();
+        storeSecrets();
+        rotate();
+        deployFromAStaleCheckout();
+        rollBackAfterTheRotation();
         removeStaging();
     }
 
@@ -106,8 +121,8 @@ class TeamEnvironmentsTest {
         }
     }
 
-    private void releaseFromThePipeline() throws IOException {
-        BeltRun ci = inClone("ci");
+    private void releaseFromThePipeline() {
+
         ci.env.put("BELT_CREDENTIAL", credential("ci", "deploy"));
         ci.env.put("RELEASE", "2");
         belt(ci, 2, "compose up -d");
@@ -137,7 +152,6 @@ class TeamEnvironmentsTest {
         in("production", owner, "operator revoke bob");
         belt(bob, 4, "service ls");
 
-        BeltRun ada = inClone("ada");
         String secret = credential("ada", "admin");
         belt(ada, 2, "use --import " + secret);
         assertThat(ada.err).doesNotContain(secret);
@@ -161,7 +175,13 @@ class TeamEnvironmentsTest {
         String current = Files.readString(file);
         Files.writeString(
                 file, CLUSTER + "project_name: shop\nvariables: {SITE: site-of-production}\n");
-        for (String line : List.of("up", "compose up -d", "compose down", "stack rm shop")) {
+        for (String line :
+                List.of(
+                        "up",
+                        "compose up -d",
+                        "compose down",
+                        "stack rm shop",
+                        "secret import .env")) {
             belt(owner, 10, line);
             assertThat(owner.err)
                     .contains("shop belongs to environment production, but none is selected");
@@ -170,6 +190,79 @@ class TeamEnvironmentsTest {
         belt(owner, 0, "up");
         Files.writeString(file, current);
         assertThat(content("staging")).contains("key-of-staging");
+    }
+
+    /// The commit that deletes the variable files does not reach Ada.
+    private void storeSecrets() throws IOException {
+        belt(owner, 2, "secret import .env");
+        belt(owner, 10, "-e staging secret import .env");
+        assertThat(owner.err).contains("cli.other-environment");
+        VARIABLE_FILES.forEach((environment, file) -> {
+            in(environment, owner, "secret import " + file);
+            assertThat(owner.err).contains("DB is not stored");
+        });
+        for (Path checkout : List.of(cluster.folder(), clones.resolve("ci"))) {
+            for (String file : VARIABLE_FILES.values()) {
+                Files.delete(checkout.resolve(file));
+            }
+            Files.writeString(
+                    checkout.resolve("belt.yaml"),
+                    Files.readString(checkout.resolve("belt.yaml"))
+                                    .replaceAll(" *env_file: .*\n", "")
+                            + "variables: {DB: 'db://app:${PASSWORD}@db', KEY: '${KEY}'}\n");
+        }
+        ci.env.put("RELEASE", "4");
+        for (String environment : PROJECTS.keySet()) {
+            in(environment, owner, "up");
+            for (String line : List.of("compose config", "compose up -d --wait", "compose ps")) {
+                in(environment, ci, line);
+                assertThat(ci.out + ci.err).doesNotContain("key-of-", "first-of-");
+            }
+            assertThat(running(environment))
+                    .contains(
+                            "KEY=key-of-" + environment,
+                            "DB=db://app:first-of-" + environment + "@db");
+            assertThat(content(environment)).doesNotContain("key-of-", "first-of-");
+        }
+        assertThat(running("staging")).contains("MAIL=none");
+    }
+
+    private void rotate() {
+        belt(
+                owner,
+                10,
+                "-e staging secret set -p shop PASSWORD --from-command 'echo second-of-staging'");
+        in("staging", ada, "secret set PASSWORD --from-command 'echo second-of-staging'");
+        assertThat(running("production")).contains("DB=db://app:first-of-production@db");
+        in("production", owner, "secret set PASSWORD --from-command 'echo second-of-production'");
+        retiredAfter = cluster.hosts().nodes().tasks().all().size();
+        PROJECTS.keySet().forEach(environment -> requireRotated(environment, 4));
+    }
+
+    private void deployFromAStaleCheckout() {
+        ada.env.put("RELEASE", "5");
+        VARIABLE_FILES.forEach((environment, file) -> {
+            in(environment, ada, "up");
+            requireRotated(environment, 5);
+            belt(ada, 10, "-e " + environment + " secret import " + file);
+            assertThat(ada.err).contains("PASSWORD would return to a value that was replaced");
+        });
+    }
+
+    private void rollBackAfterTheRotation() {
+        in("production", ci, "compose rollback");
+        requireRotated("production", 4);
+        requireRotated("staging", 5);
+        in("production", ci, "compose rollback");
+        requireRotated("production", 1);
+        // The release before that has the first password in its spec.
+        belt(ci, 10, "-e production compose rollback");
+        assertThat(ci.err).contains("variable DB of shop_web would return");
+    }
+
+    private void requireRotated(String environment, int release) {
+        assertThat(running(environment))
+                .contains("DB=db://app:second-of-" + environment + "@db", "RELEASE=" + release);
     }
 
     private void removeStaging() {
@@ -192,7 +285,7 @@ class TeamEnvironmentsTest {
         assertThat(owner.err).contains("staging, production");
         in("staging", owner, "compose down");
         assertThat(content("staging")).isEmpty();
-        assertThat(content("production")).contains("key-of-production");
+        assertThat(running("production")).contains("KEY=key-of-production");
     }
 
     private static void checkOut(Path directory) throws IOException {
@@ -230,9 +323,12 @@ class TeamEnvironmentsTest {
         for (String environment : PROJECTS.keySet()) {
             others(environment)
                     .forEach(other ->
-                            assertThat(content(environment))
+                            assertThat(content(environment) + received(environment, 0))
                                     .as("after %s", line)
                                     .doesNotContain(other));
+            assertThat(received(environment, retiredAfter))
+                    .as("after %s", line)
+                    .doesNotContain("first-of-");
         }
     }
 
@@ -243,7 +339,33 @@ class TeamEnvironmentsTest {
                 .toList();
     }
 
-    /// What the containers of an environment receive.
+    /// The variables of all containers that an environment has had.
+    ///
+    /// @param skipped the number of the cluster's first containers to leave out
+    private String received(String environment, int skipped) {
+        return cluster.hosts().nodes().tasks().all().stream()
+                .skip(skipped)
+                .filter(FakeTask.ofService(PROJECTS.get(environment) + "_web"))
+                .map(task -> task.container().env().toString())
+                .collect(Collectors.joining("\n"));
+    }
+
+    private List<String> running(String environment) {
+        return Await.until(
+                        "one container in " + environment,
+                        () ->
+                                cluster.hosts().nodes().tasks().running().stream()
+                                        .filter(
+                                                FakeTask.ofService(
+                                                        PROJECTS.get(environment) + "_web"))
+                                        .toList(),
+                        tasks -> tasks.size() == 1)
+                .getFirst()
+                .container()
+                .env();
+    }
+
+    /// The specs of an environment.
     private String content(String environment) {
         return cluster.api().services().list().stream()
                 .filter(service -> service.name().startsWith(PROJECTS.get(environment) + "_"))

@@ -16,6 +16,9 @@ public record UpdateStatus(
     /// Precedes the node that keeps its task because it would get no new one.
     public static final String OUTDATED_NODE = " due to an unsupported node: ";
 
+    /// Marks an update that only passes on new values of stored secrets.
+    public static final String ROTATION = " for a secret rotation";
+
     /// The states; the API uses their names in lower case.
     public enum State {
         UPDATING,
@@ -24,6 +27,11 @@ public record UpdateStatus(
         ROLLBACK_STARTED,
         ROLLBACK_PAUSED,
         ROLLBACK_COMPLETED
+    }
+
+    /// Whether it is an unfinished rotation. The previous spec then precedes an earlier update, and would get the new values too.
+    public boolean isRotation() {
+        return message.contains(ROTATION);
     }
 
     public boolean isPaused() {

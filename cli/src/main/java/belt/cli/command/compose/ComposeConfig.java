@@ -54,8 +54,9 @@ final class ComposeConfig implements Command {
 
     @Override
     public int run(Call call) throws InterruptedException {
-        if (call.given(Globals.CONTEXT)) {
-            var _ = call.cluster(); // A misspelled name must not pass for an offline cluster.
+        // A misspelled name must not pass for an offline cluster.
+        if (call.given(Globals.CONTEXT) && !ProjectCluster.isDeclared(call)) {
+            var _ = call.cluster();
         }
         Compose compose =
                 Reading.of(

@@ -34,6 +34,12 @@ final class ProjectCluster {
                 .ifPresent(file -> compare(call, file, active.get()));
     }
 
+    /// Whether a cluster file names the cluster of `--context`, which need not exist yet.
+    static boolean isDeclared(Call call) {
+        return call.io().project().isPresent()
+                || hasClusterFile(call, call.io().directory(), call.get(Globals.CONTEXT));
+    }
+
     private static void compare(Call call, Path file, String active) {
         String named = findName(call, file).orElse(active);
         if (named.equals(active) || !call.workspace().clusters().contains(named)) {

@@ -11,6 +11,7 @@ import belt.client.ClusterClient;
 import belt.client.ServiceSummary;
 import belt.core.BeltException;
 import belt.model.ServiceSpec;
+import belt.model.UpdateStatus;
 import belt.operations.access.api.Apis;
 import belt.operations.access.api.LeaderOperations;
 import belt.operations.applications.deploy.DeploymentOperations;
@@ -136,6 +137,15 @@ final class OpCancel implements Command {
 
     private static ServiceGuard confirmRollback(
             Call call, ClusterClient client, ServiceSummary service) throws InterruptedException {
+        if (service.updateStatus().filter(UpdateStatus::isRotation).isPresent()) {
+            throw new BeltException.Refused(
+                            OperationProblem.NOT_CANCELLABLE,
+                            "the update of "
+                                    + service.name()
+                                    + " rotates a stored secret, whose earlier value is not kept")
+                    .withDetail("nothing was changed; set the secret to a working value")
+                    .withRemedy("belt secret set -p " + service.spec().project() + " NAME");
+        }
         var guard = ServiceGuard.forRollback(call);
         ServiceSpec previous = service.previousSpec().orElse(null);
         if (previous != null) { // otherwise the leader refuses

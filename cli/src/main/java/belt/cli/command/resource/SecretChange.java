@@ -36,7 +36,7 @@ final class SecretChange {
         return DeployRun.replanning(
                 call,
                 () -> {
-                    ProjectSecrets secrets = StoredSecrets.read(call, project);
+                    ProjectSecrets secrets = StoredSecrets.read(call, options, project);
                     return rotate(call, secrets, values.apply(secrets.stored().keySet()));
                 });
     }

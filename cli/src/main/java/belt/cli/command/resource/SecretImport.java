@@ -3,10 +3,13 @@ package belt.cli.command.resource;
 import belt.cli.command.Call;
 import belt.cli.command.Command;
 import belt.cli.command.Spec;
+import belt.cli.problem.CliProblem;
 import belt.core.BeltException;
 import belt.core.TextFile;
 import belt.operations.applications.compose.DotEnvImport;
+import belt.operations.workspace.invocation.ProjectSettings;
 import belt.operations.workspace.invocation.RequestProblem;
+import java.nio.file.Path;
 import java.util.Optional;
 
 /// `belt secret import`.
@@ -40,6 +43,7 @@ final class SecretImport implements Command {
     public int run(Call call) throws InterruptedException {
         String project = change.project(call);
         Optional<String> file = call.arguments().stream().findFirst();
+        file.filter(name -> !name.equals("-")).ifPresent(name -> requireOwn(call, name));
         String source = file.filter(name -> !name.equals("-")).orElse("the input");
         String text = TextFile.decode(source, input.read(call, file));
         return change.set(
@@ -64,5 +68,21 @@ final class SecretImport implements Command {
                     }
                     return found.values();
                 });
+    }
+
+    private static void requireOwn(Call call, String file) {
+        Path real = ProjectSettings.real(call.io().path(file));
+        Optional<String> owner =
+                call.io().project().map(project -> project.variables().foreignFiles().get(real));
+        if (owner.isPresent()) {
+            throw new BeltException.Refused(
+                            CliProblem.OTHER_ENVIRONMENT,
+                            "%s has the variables of environment %s, but %s is selected"
+                                    .formatted(
+                                            file,
+                                            owner.get(),
+                                            call.io().environment().environmentName()))
+                    .withDetail("nothing was stored");
+        }
     }
 }

@@ -20,6 +20,7 @@ import belt.operations.applications.ApplicationsWiring;
 import belt.operations.applications.deploy.Deployment;
 import belt.operations.applications.deploy.Submission;
 import belt.operations.applications.object.ProjectSecrets;
+import belt.operations.applications.stack.EnvironmentLabel;
 import belt.operations.applications.stack.plan.StackPlan;
 import java.time.Duration;
 import java.time.Instant;
@@ -43,9 +44,16 @@ final class StoredSecrets {
         return (call.given(stored) && call.has(stored)) || project.isNamed(call);
     }
 
-    static ProjectSecrets read(Call call, String project) throws InterruptedException {
+    /// For a change. A checkout that predates the environments must not select one of their projects by accident.
+    static ProjectSecrets read(Call call, ProjectOptions options, String project)
+            throws InterruptedException {
         call.apis().readAhead(PlanningReads.of(project));
-        return ProjectSecrets.read(call.apis().manager().client(), project);
+        ProjectSecrets secrets = ProjectSecrets.read(call.apis().manager().client(), project);
+        if (!options.isNamed(call)) {
+            EnvironmentLabel.requireSelected(
+                    secrets.live(), project, call.io().environment().environmentName());
+        }
+        return secrets;
     }
 
     /// @param format the Docker-style one
@@ -93,7 +101,8 @@ final class StoredSecrets {
                 () ->
                         deploy(
                                 call,
-                                read(call, project.name(call)).planRemoval(call.arguments()),
+                                read(call, project, project.name(call))
+                                        .planRemoval(call.arguments()),
                                 List.of(),
                                 () ->
                                         call.arguments().stream()

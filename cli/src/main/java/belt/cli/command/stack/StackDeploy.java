@@ -88,7 +88,7 @@ public final class StackDeploy implements Command {
         Application application =
                 reading.settle(() -> Reading.storedNames(connect(call, name), name));
         application.compose().notices().forEach(call.out()::warnOnce);
-PlanHeading.show(call, application.compose(), application.spec().services().values());
+        PlanHeading.show(call, application.compose(), application.spec().services().values());
         ClusterClient manager =
                 reading.usesVariables() ? call.apis().recentManager() : connect(call, name);
         var options =

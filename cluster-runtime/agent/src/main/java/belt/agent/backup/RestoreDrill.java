@@ -6,6 +6,7 @@ import belt.core.Durations;
 import belt.engine.ContainerState;
 import belt.engine.DockerEngine;
 import belt.engine.NewContainer;
+import belt.model.SecretReferences;
 import belt.model.backup.BackupEvent;
 import belt.model.backup.BackupPlan;
 import belt.model.backup.VolumeSnapshot;
@@ -136,7 +137,7 @@ record RestoreDrill(DockerWorkloads workloads, Path engineSocket) {
     private void awaitHealthy(NewContainer container, Duration timeout)
             throws IOException, InterruptedException {
         try (DockerEngine engine = DockerEngine.at(engineSocket)) {
-            engine.start(engine.create(container));
+            start(engine, container);
             Deadline deadline = workloads.programs().within(timeout).deadline();
             ContainerState state;
             do {
@@ -150,7 +151,7 @@ record RestoreDrill(DockerWorkloads workloads, Path engineSocket) {
             // The output may contain data, so it goes to the job's log and not into the alert.
             Programs.Result output =
                     workloads.programs().run("docker", "logs", "--tail", LOG_LINES, name());
-            Stream.of(output.out(), output.err(), state.check())
+            Stream.of(output.out(), output.err(), printable(container, state.check()))
                     .flatMap(String::lines)
                     .forEach(workloads.log());
             throw new BackupFailure(
@@ -160,6 +161,22 @@ record RestoreDrill(DockerWorkloads workloads, Path engineSocket) {
                                     + Durations.text(timeout)
                                     + ")");
         }
+    }
+
+    private static void start(DockerEngine engine, NewContainer container)
+            throws IOException, InterruptedException {
+        try {
+            engine.start(engine.create(container));
+        } catch (BeltException e) {
+            throw new BackupFailure(printable(container, BackupFailure.describe(e)));
+        }
+    }
+
+    /// The engine's errors and a health check's output can quote a command, in which stored secrets are resolved. The role `read` sees the log.
+    private static String printable(NewContainer container, String message) {
+        return message.isEmpty() || !container.labels().containsKey(SecretReferences.LABEL)
+                ? message
+                : "a message of the engine or the health check is hidden, because it may contain a stored secret";
     }
 
     /// Removes the container and the restored data, also those of a run that was interrupted.

@@ -51,12 +51,21 @@ public record ObjectWrites(Store store, ServiceOps services, ImagePlatforms plat
 
     /// @throws StateWriter.Stale if the service has changed since it was read, so that the step is repeated
     public void change(Proposer log, Service seen, UnaryOperator<ServiceSpec> edit) {
+        unlessStale(() ->
+                services.through(log)
+                        .update(
+                                seen.id(),
+                                seen.meta().version(),
+                                platforms.forUpdate(seen.spec(), edit.apply(seen.spec()))));
+    }
+
+    void renewSecrets(Proposer log, Service seen) {
+        unlessStale(() -> services.through(log).renewSecrets(seen.id(), seen.meta().version()));
+    }
+
+    private static void unlessStale(Runnable write) {
         try {
-            services.through(log)
-                    .update(
-                            seen.id(),
-                            seen.meta().version(),
-                            platforms.forUpdate(seen.spec(), edit.apply(seen.spec())));
+            write.run();
         } catch (BeltException.Conflict e) {
             throw e.code() == ControlProblem.OUT_OF_SEQUENCE ? new StateWriter.Stale() : e;
         }

@@ -204,7 +204,7 @@ record Steps(
                                                             && new StoredSecrets(
                                                                             view, request.stack())
                                                                     .isBehind(service, names))),
-                            service -> objects.change(log, service, ServiceSpec::forceUpdated));
+                            service -> objects.renewSecrets(log, service));
             case BeginAdoption begin -> adoption().begin(begin);
             case OrderNode(var order) -> {
                 return adoption().order(order);

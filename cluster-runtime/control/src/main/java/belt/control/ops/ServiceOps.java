@@ -211,6 +211,9 @@ public final class ServiceOps {
             return same;
         }
         boolean paused = status != null && status.state() == UpdateStatus.State.PAUSED;
+        if (status != null && status.isRotation()) {
+            return same.withUpdateStatus(UpdateTexts.rotating(status.startedAt()));
+        }
         return (paused ? same : same.withSpec(same.spec())).withUpdateStatus(null);
     }
 
@@ -218,6 +221,19 @@ public final class ServiceOps {
         return status != null
                 && (status.state() == UpdateStatus.State.UPDATING
                         || status.state() == UpdateStatus.State.ROLLBACK_STARTED);
+    }
+
+    /// Replaces a service's tasks, so that they get the current values of their stored secrets. Its previous spec is not affected.
+    ///
+    /// @param version the version that the caller saw
+    public void renewSecrets(ServiceId id, long version) {
+        change(
+                id,
+                version,
+                false,
+                (_, before) ->
+                        before.withSameSpec(before.spec().forceUpdated())
+                                .withUpdateStatus(UpdateTexts.rotating(clock.instant())));
     }
 
     /// Replaces a service's registry login. Its tasks, its update and its previous spec are not affected.

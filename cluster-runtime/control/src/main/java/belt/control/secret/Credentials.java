@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -41,8 +42,10 @@ final class Credentials {
 
     private static final int MAX_RANDOM = 512;
     private static final Pattern URL_PASSWORD =
-            Pattern.compile("://[^/\\s@:]*+:(?![0-9]+/)(\\S+)@");
-    private static final Pattern OPTION = Pattern.compile("(?<!\\S)(--?[\\w-]++)[= ](?!-)(\\S+)");
+            Pattern.compile("://[^/\\s@:]*+:(?![0-9]+/)(\\S*)@");
+    private static final Pattern OPTION =
+            Pattern.compile(
+                    "(?<!\\S)(--?[\\w-]++)(?:=| (?!-)|(?!\\S))(?:(?:''|\"\")(?!\\S))?(\\S*)");
 
     private Credentials() {}
 
@@ -57,7 +60,7 @@ final class Credentials {
     }
 
     static boolean isCredential(String name, String value) {
-        return !value.isEmpty()
+        return !essence(value).isEmpty()
                 && (URL_PASSWORD.matcher(value).find()
                         || !SecretReferences.in(value).isEmpty()
                         || (!SETTING.matcher(name).find()
@@ -68,14 +71,23 @@ final class Credentials {
                                                 && RANDOM.matcher(value).matches()))));
     }
 
+    /// Of a URL only the password, so that another host is no other credential.
+    static String essence(String value) {
+        Matcher url = URL_PASSWORD.matcher(value);
+        return url.find() ? url.group(1) : value;
+    }
+
+    static boolean isSwitch(String value) {
+        return SWITCH.matcher(value).matches();
+    }
+
     /// The values of a service by what messages call them, such as `variable TOKEN`, `option --password` or `secret db`.
     ///
-    /// @param all of a URL only the password, so that another host is no other credential
+    /// @param all the {@link #essence} of each
     /// @param credentials the keys of those that are credentials
     record Values(Map<String, String> all, Set<String> credentials) {
-        private void add(String kind, String name, String value) {
-            Matcher url = URL_PASSWORD.matcher(value);
-            all.put(kind + " " + name, url.find() ? url.group(1) : value);
+        private void add(String kind, String name, String value, UnaryOperator<String> stored) {
+            all.put(kind + " " + name, essence(SecretReferences.resolve(value, stored)));
             if (isCredential(name, value)) {
                 credentials.add(kind + " " + name);
             }
@@ -88,19 +100,30 @@ final class Credentials {
 
     /// @param contents gives the content of a secret by its name
     static Values of(ServiceSpec spec, Function<String, Optional<Bytes>> contents) {
+        return of(spec, contents, SecretReferences::to);
+    }
+
+    /// @param stored gives the text that replaces a reference
+    static Values of(
+            ServiceSpec spec,
+            Function<String, Optional<Bytes>> contents,
+            UnaryOperator<String> stored) {
         var values = new Values(new TreeMap<>(), new TreeSet<>());
-        variables(spec).forEach((name, value) -> values.add("variable", name, value));
+        variables(spec).forEach((name, value) -> values.add("variable", name, value, stored));
         String line =
                 String.join(" ", spec.container().command())
                         + " "
                         + String.join(" ", spec.container().args());
         OPTION.matcher(line)
                 .results()
-                .forEach(option -> values.add("option", option.group(1), option.group(2)));
+                .forEach(option -> values.add("option", option.group(1), option.group(2), stored));
         for (FileReference file : spec.container().secrets()) {
             contents.apply(file.name())
                     .ifPresent(content -> {
-                        String text = new String(content.toArray(), StandardCharsets.ISO_8859_1);
+                        String text =
+                                SecretReferences.resolve(
+                                        new String(content.toArray(), StandardCharsets.UTF_8),
+                                        stored);
                         values.all().put("secret " + file.target(), text.isBlank() ? "" : text);
                         if (!text.isBlank() && !SWITCH.matcher(text).matches()) {
                             values.credentials().add("secret " + file.target());

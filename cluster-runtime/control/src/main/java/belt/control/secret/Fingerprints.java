@@ -63,10 +63,12 @@ record Fingerprints(Secret key, List<Entry> entries) {
         return own.size() > 1 && own.subList(0, own.size() - 1).contains(entry(subject, value));
     }
 
-    Fingerprints without(String subject, String value) {
-        var all = new ArrayList<>(entries);
-        all.remove(entry(subject, value));
-        return new Fingerprints(key, all);
+    /// Whether that is true of any subject.
+    boolean isReplaced(String value) {
+        return entries.stream()
+                .map(Entry::subject)
+                .distinct()
+                .anyMatch(subject -> isReplaced(subject, value));
     }
 
     /// With this as the subject's latest value. An empty one replaces nothing.

@@ -86,11 +86,13 @@ public final class LostValues {
         if (current.equals(Optional.of(value))) {
             return;
         }
-        if (Stream.concat(
-                        Stream.of(new ValueHistory(secrets.project(), name, false)),
-                        histories.ofServices(secrets.project()))
-                .anyMatch(history -> isRetired(secrets, history, name, value))) {
+        if (isRetired(secrets.project(), name, value.reveal())) {
             losses.add("the stored secret " + name + RETURNS);
+        }
+        if (Credentials.essence(value.reveal()).isEmpty()
+                && current.filter(old -> !Credentials.essence(old.reveal()).isEmpty())
+                        .isPresent()) {
+            losses.add("the password in the stored secret " + name + EMPTY);
         }
         secrets.users(name).stream()
                 .map(Service::spec)
@@ -103,15 +105,28 @@ public final class LostValues {
                                                 name)));
     }
 
-    /// A value that a service only gave up for a reference may be stored again after its secret was removed.
-    private boolean isRetired(
-            StoredSecrets secrets, ValueHistory history, String name, Secret value) {
-        String subject = Credentials.variable(name);
-        Fingerprints known = Fingerprints.read(view, history);
-        return (history.ofService() && secrets.find(name).isEmpty()
-                        ? known.without(subject, SecretReferences.to(name))
-                        : known)
-                .isReplaced(subject, value.reveal());
+    /// A container may have had the value under any name, in a URL, or in a file. That does not count while a service still has it.
+    private boolean isRetired(String project, String name, String value) {
+        String password = Credentials.essence(value);
+        List<Fingerprints> known =
+                histories.ofServices(project).map(each -> Fingerprints.read(view, each)).toList();
+        return wasStored(project, name, value)
+                || wasStored(project, name, password)
+                || known.stream()
+                        .anyMatch(each -> each.isReplaced(Credentials.variable(name), password))
+                || (!Credentials.isSwitch(password)
+                        && known.stream()
+                                .anyMatch(
+                                        each -> each.isReplaced(password) || each.isReplaced(value))
+                        && !isInUse(project, password));
+    }
+
+    private boolean isInUse(String project, String value) {
+        return view.services().stream()
+                .map(Service::spec)
+                .filter(spec -> spec.project().equals(project))
+                .anyMatch(spec ->
+                        Credentials.of(spec, histories::findContent).all().containsValue(value));
     }
 
     private boolean isBackupPassword(ServiceSpec job, String name) {
@@ -149,7 +164,8 @@ public final class LostValues {
                         losses.add(subject + " of " + after.name() + EMPTY);
                     } else if ((reverts && old.credentials().contains(subject))
                             || known.isReplaced(subject, value)
-                            || wasStored(after.project(), subject, value)) {
+                            || sources(subject, old)
+                                    .anyMatch(name -> wasStored(after.project(), name, value))) {
                         losses.add(subject + " of " + after.name() + RETURNS);
                     }
                 });
@@ -169,10 +185,15 @@ public final class LostValues {
                                 .findFirst());
     }
 
-    private boolean wasStored(String project, String subject, String value) {
-        String name = subject.substring(subject.indexOf(' ') + 1);
-        return Fingerprints.read(view, new ValueHistory(project, name, false))
-                .isReplaced(subject, value);
+    /// The stored secrets that may have supplied a subject's value.
+    private static Stream<String> sources(String subject, Credentials.Values old) {
+        return Stream.concat(
+                Stream.of(subject.substring(subject.indexOf(' ') + 1)),
+                SecretReferences.in(old.all().getOrDefault(subject, "")).stream());
+    }
+
+    private boolean wasStored(String project, String name, String value) {
+        return Fingerprints.read(view, new ValueHistory(project, name, false)).isReplaced(value);
     }
 
     /// What the files do not spell out needs consent even if it is no credential.

@@ -21,6 +21,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /// The actions that note a new value in its {@link ValueHistory}. They belong in the transaction that stores the value, whose expected version
@@ -61,9 +62,12 @@ public record ValueHistories(View view) {
                 || (before != null && before.container().equals(after.container()))) {
             return List.of();
         }
+        var secrets = new StoredSecrets(view, after.project());
+        UnaryOperator<String> stored =
+                name -> secrets.find(name).map(each -> secrets.value(each).reveal()).orElse("");
         List<Credentials.Values> specs =
                 Stream.concat(Stream.ofNullable(before), Stream.of(after))
-                        .map(spec -> Credentials.of(spec, this::findContent))
+                        .map(spec -> Credentials.of(spec, this::findContent, stored))
                         .toList();
         List<String> subjects =
                 specs.stream().flatMap(each -> each.credentials().stream()).distinct().toList();
@@ -83,10 +87,13 @@ public record ValueHistories(View view) {
     /// @param key the cluster's, which the same transaction may store
     public List<Action> noting(StoredSecret secret, Secret value, DataKey key) {
         var history = new ValueHistory(secret.project(), secret.name(), false);
+        String text = value.reveal();
+        String password = Credentials.essence(text);
         return storing(
                 history,
                 Fingerprints.read(view, history)
-                        .with(Credentials.variable(secret.name()), value.reveal()),
+                        .with(Credentials.variable(secret.name()), text)
+                        .with("password", password.equals(text) ? "" : password),
                 key);
     }
 

@@ -15,6 +15,11 @@ public final class UpdateTexts {
         return new UpdateStatus(State.UPDATING, now, null, "update in progress");
     }
 
+    public static UpdateStatus rotating(Instant now) {
+        return new UpdateStatus(
+                State.UPDATING, now, null, "update in progress" + UpdateStatus.ROTATION);
+    }
+
     /// The status while tasks are moved to other nodes.
     public static UpdateStatus moving(Instant now) {
         return new UpdateStatus(State.UPDATING, now, null, "moving tasks to other nodes");
@@ -45,7 +50,9 @@ public final class UpdateTexts {
                 back ? State.ROLLBACK_PAUSED : State.PAUSED,
                 before == null ? now : before.startedAt(),
                 null,
-                (back && asked ? "rollback paused" : "update paused") + cause);
+                (back && asked ? "rollback paused" : "update paused")
+                        + (before != null && before.isRotation() ? UpdateStatus.ROTATION : "")
+                        + cause);
     }
 
     static UpdateStatus rolledBack(@Nullable UpdateStatus before, String cause, Instant now) {

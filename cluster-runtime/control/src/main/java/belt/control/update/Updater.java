@@ -13,6 +13,7 @@ import belt.model.ContainerReuse;
 import belt.model.FailureAction;
 import belt.model.Node;
 import belt.model.RestartCondition;
+import belt.model.SecretReferences;
 import belt.model.Service;
 import belt.model.ServiceId;
 import belt.model.ServiceSpec;
@@ -433,11 +434,21 @@ public final class Updater {
         Service service = slots.service();
         UpdateStatus status = decisions.status(service);
         boolean asked = run.onFailure() == FailureAction.ROLLBACK;
-        if (asked && !UpdateRun.rollingBack(status) && service.previousSpec() != null) {
+        if (asked && !UpdateRun.rollingBack(status) && canRollBack(service, status)) {
             rollBack(service, UpdateTexts.rolledBack(status, cause, decisions.now()));
             return;
         }
         pause(service, cause, asked);
+    }
+
+    /// A rollback keeps the values of stored secrets. After a rotation, it would only take the old value from the tasks that still work.
+    private static boolean canRollBack(Service service, @Nullable UpdateStatus status) {
+        ServiceSpec previous = service.previousSpec();
+        ServiceSpec current = service.spec();
+        return previous != null
+                && (status == null || !status.isRotation())
+                && !(SecretReferences.applyTo(current.container())
+                        && previous.restoredOver(current).task().equals(current.task()));
     }
 
     private void pause(Service service, String cause, boolean asked) {

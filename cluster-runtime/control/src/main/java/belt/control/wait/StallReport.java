@@ -67,7 +67,10 @@ record StallReport(View view, Service service) {
                                             "the old tasks keep running; stop that container, and deploy again";
                                     default -> lastFailure();
                                 })
-                        .withRemedy(cause.remedy(name)));
+                        .withRemedy(
+                                update.isRotation()
+                                        ? "belt secret set -p " + service.spec().project() + " NAME"
+                                        : cause.remedy(name)));
     }
 
     Failed rolledBack() {

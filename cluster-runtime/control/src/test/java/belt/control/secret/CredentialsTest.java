@@ -46,6 +46,7 @@ class CredentialsTest {
                 "PROXY_BYPASS=localhost",
                 "STRIPE_PUBLIC_KEY=x",
                 "URL=https://h:8080/@me",
+                "DATABASE_URL=postgres://app:@db",
                 "TOKEN="
             })
     void settings(String entry) {
@@ -55,6 +56,26 @@ class CredentialsTest {
     private static boolean isCredential(String entry) {
         String[] pair = entry.split("=", 2);
         return Credentials.isCredential(pair[0], pair[1]);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "--token=",
+                "--token= x",
+                "--token",
+                "--token --debug",
+                "--token '' x",
+                "--token=\"\""
+            })
+    void anOptionCanBeEmpty(String command) {
+        ServiceSpec spec =
+                ServiceSpec.ofImage("web", "hello")
+                        .changeContainer(
+                                container -> container.args(List.of("-c", "run " + command)));
+
+        assertThat(Credentials.of(spec, _ -> Optional.empty()).all())
+                .containsEntry("option --token", "");
     }
 
     @Test

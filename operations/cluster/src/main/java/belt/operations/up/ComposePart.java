@@ -130,7 +130,10 @@ public final class ComposePart {
                                     .requireWildcardZones(() -> file.dns().map(DnsEntry::settings));
                             return application;
                         },
-                        () -> stored.names(project.map(ProjectReader::name).orElseGet(() -> stackName(file, ""))));
+                        () ->
+                                stored.names(
+                                        project.map(ProjectReader::name)
+                                                .orElseGet(() -> stackName(file, ""))));
         return new ComposePart(
                 file,
                 Optional.of(reading),

@@ -5,11 +5,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 
 /// The variables that a cluster file gives to its project. Their files are read on first use.
 public interface DeclaredVariables {
     /// The value from the cluster file, its variable files or the shell, whichever wins.
     Optional<String> find(String name);
+
+    /// The same lookup for a project with stored secrets.
+    ///
+    /// @param replaced wins over all sources where one value refers to another
+    DeclaredVariables replacing(Function<String, Optional<String>> replaced);
 
     /// Whether no `.env` file is read implicitly.
     boolean replacesDotEnv();

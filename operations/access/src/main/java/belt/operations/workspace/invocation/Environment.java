@@ -13,6 +13,7 @@ import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /// What an operation needs from the computer that it runs on. Operations read no environment, clock or system property
@@ -82,8 +83,20 @@ public record Environment(
 
     /// A variable that affects what is deployed, with the value that it had before sudo. The value may be empty.
     public Optional<String> deploymentVariable(String name) {
-        Supplier<Optional<String>> declared =
-                () -> project.flatMap(settings -> settings.variables().find(name));
+        return deploymentVariable(name, project.map(ProjectSettings::variables));
+    }
+
+    /// @param replaced see {@link DeclaredVariables#replacing}
+    public Function<String, Optional<String>> deploymentVariables(
+            Function<String, Optional<String>> replaced) {
+        Optional<DeclaredVariables> variables =
+                project.map(settings -> settings.variables().replacing(replaced));
+        return name -> deploymentVariable(name, variables);
+    }
+
+    private Optional<String> deploymentVariable(
+            String name, Optional<DeclaredVariables> variables) {
+        Supplier<Optional<String>> declared = () -> variables.flatMap(each -> each.find(name));
         // Options such as --project-name and --profile are passed in Compose's own variables.
         if (!environmentName().isEmpty()) {
             // The declared variables include what an environment accepts from the shell.

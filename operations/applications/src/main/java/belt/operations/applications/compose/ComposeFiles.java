@@ -138,8 +138,7 @@ public record ComposeFiles(List<String> files, Path directory, List<Path> envFil
     }
 
     static Variables variables(Environment environment, Findings findings, List<Path> envFiles) {
-        return new Variables(Dialect.COMPOSE, findings, environment::deploymentVariable)
-                .withFiles(envFiles);
+        return Variables.of(Dialect.COMPOSE, findings, environment).withFiles(envFiles);
     }
 
     private static Path directory(Request request, List<String> files, Path base) {

@@ -102,7 +102,7 @@ public final class ComposeReader {
         Path first = base.resolve(files.getFirst()).toAbsolutePath().normalize();
         Path folder = files.getFirst().equals("-") ? base : first.resolveSibling("");
         var findings = Findings.of(stored);
-        var outside = new Variables(dialect, findings, environment::deploymentVariable);
+        var outside = Variables.of(dialect, findings, environment);
         Project project =
                 new Project(dialect, folder, outside, findings).within(folder, variableFiles);
         return read(project, Dialect.STACK, List.of(), /* strict= */ false);

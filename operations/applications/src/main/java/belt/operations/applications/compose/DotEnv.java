@@ -5,13 +5,16 @@ import belt.core.yaml.Place;
 import belt.core.yaml.YamlNode.Scalar;
 import belt.core.yaml.YamlProblem;
 import belt.model.Dialect;
+import belt.model.preview.Blank;
 import belt.operations.workspace.file.OperatorFile;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
@@ -26,11 +29,19 @@ final class DotEnv {
     private static final Pattern NAME =
             Pattern.compile(
                     "(?:export\\s++)?([\\p{L}\\p{N}_.\\[\\]-]++)[ \\t\\r]*+(?:([=:])[ \\t\\r\\u00a0]*+|\\n|\\z)");
+    private static final Pattern VARIABLE = Pattern.compile("\\$[{A-Za-z_]");
     private static final Pattern ESCAPE = Pattern.compile("\\\\(0[0-3][0-7]{2}|[abfnrtv$\\\\])");
 
     private final String file;
     private final String text;
     private final Map<String, String> read = new LinkedHashMap<>();
+
+    /// The values in which a variable came to nothing, with their {@link Blank#text}.
+    private final Map<String, String> gapped = new LinkedHashMap<>();
+
+    /// The names whose values depend on other variables.
+    private final Set<String> derived = new HashSet<>();
+
     private final Variables variables;
     private int at;
 
@@ -49,7 +60,12 @@ final class DotEnv {
     /// @throws BeltException.InvalidInput with the line of a mistake, but never its text, which may hold a secret
     static Map<String, String> read(
             Path file, Variables known, Map<String, ? extends @Nullable Object> earlier) {
-        return read(
+        return parse(file, known, earlier).values();
+    }
+
+    static DotEnv parse(
+            Path file, Variables known, Map<String, ? extends @Nullable Object> earlier) {
+        return parse(
                 file.toString(),
                 OperatorFile.text(file),
                 known,
@@ -58,7 +74,8 @@ final class DotEnv {
 
     /// Unlike Compose, this gives a value of several lines the same line ends whichever the file has.
     static Map<String, String> readWithAnyLineEnds(Path file, Variables known) {
-        return read(file.toString(), textWithAnyLineEnds(file), known, _ -> Optional.empty());
+        return parse(file.toString(), textWithAnyLineEnds(file), known, _ -> Optional.empty())
+                .values();
     }
 
     private static String textWithAnyLineEnds(Path file) {
@@ -68,7 +85,8 @@ final class DotEnv {
     /// The values of each name before interpolation, in the file's order. A name alone has none.
     static Map<String, List<Scalar>> definitions(Path file) {
         var none = new Variables(Dialect.COMPOSE, Findings.none(), _ -> Optional.empty());
-        var reader = new DotEnv(file.toString(), textWithAnyLineEnds(file), none, _ -> Optional.empty());
+        var reader =
+                new DotEnv(file.toString(), textWithAnyLineEnds(file), none, _ -> Optional.empty());
         var definitions = new LinkedHashMap<String, List<Scalar>>();
         int line = 1;
         int counted = 0;
@@ -101,17 +119,51 @@ final class DotEnv {
     }
 
     /// @param file its name in messages
-    static Map<String, String> read(
+    static DotEnv parse(
             String file, String text, Variables known, Function<String, Optional<String>> earlier) {
         var reader = new DotEnv(file, text, known, earlier);
         while (reader.hasNext()) {
-            MatchResult name = reader.name();
-            (name.group(2) == null
-                            ? known.find(name.group(1)).or(() -> earlier.apply(name.group(1)))
-                            : Optional.of(reader.fill(reader.value())))
-                    .ifPresent(value -> reader.read.put(name.group(1), value));
+            MatchResult line = reader.name();
+            String name = line.group(1);
+            if (line.group(2) != null) {
+                reader.define(name, reader.value());
+            } else {
+                known.find(name)
+                        .or(() -> earlier.apply(name))
+                        .ifPresent(value -> {
+                            reader.read.put(name, value);
+                            reader.derived.add(name);
+                        });
+            }
         }
-        return reader.read;
+        return reader;
+    }
+
+    private void define(String name, String written) {
+        gapped.remove(name);
+        derived.remove(name);
+        if (VARIABLE.matcher(written.replace("$$", "")).find()) {
+            derived.add(name);
+            String withGaps = fill(written, Blank.GAP);
+            if (withGaps.contains(Blank.GAP)) {
+                gapped.put(name, withGaps);
+            }
+        }
+        read.put(name, fill(written, ""));
+    }
+
+    Map<String, String> values() {
+        return read;
+    }
+
+    boolean isDerived(String name) {
+        return derived.contains(name);
+    }
+
+    List<Blank> blanks() {
+        return gapped.entrySet().stream()
+                .map(each -> new Blank(each.getKey(), each.getValue()))
+                .toList();
     }
 
     private Optional<MatchResult> next(Pattern pattern) {
@@ -168,9 +220,9 @@ final class DotEnv {
                 });
     }
 
-    private String fill(String value) {
+    private String fill(String value, String gap) {
         try {
-            return variables.fill(value);
+            return variables.fill(value, gap);
         } catch (IllegalArgumentException e) {
             throw wrong(String.valueOf(e.getMessage()));
         }

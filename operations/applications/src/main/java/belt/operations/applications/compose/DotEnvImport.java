@@ -18,7 +18,7 @@ import java.util.function.BiConsumer;
 ///
 /// @param skipped why the others cannot, by name
 public record DotEnvImport(Map<String, Secret> values, Map<String, String> skipped) {
-    /// The operator's environment is only used for the variables that the file itself names in its values.
+    /// A value that is built from other variables is skipped: stored, it would not follow their rotation.
     ///
     /// @param file its name in messages
     /// @param project reads and converts the Compose files with these names, and with the file's other variables
@@ -30,12 +30,8 @@ public record DotEnvImport(Map<String, Secret> values, Map<String, String> skipp
             Environment environment,
             BiConsumer<StoredNames, Map<String, String>> project,
             Set<String> stored) {
-        var findings = Findings.none();
-        Map<String, String> read =
-                DotEnv.read(
-                        file,
-                        text,
-                        new Variables(Dialect.COMPOSE, findings, environment::deploymentVariable), _ -> Optional.empty());
+        var findings = Findings.of(StoredNames.of(stored));
+        DotEnv read = parse(file, text, findings, environment);
         if (!findings.unset().isEmpty()) {
             // The name may be the rest of a password.
             throw new BeltException.InvalidInput(
@@ -46,20 +42,20 @@ public record DotEnvImport(Map<String, Secret> values, Map<String, String> skipp
         }
         var values = new TreeMap<String, Secret>();
         var skipped = new TreeMap<String, String>();
-        read.forEach((name, value) ->
-                (SecretReferences.isStorable(name)
-                                ? StoredSecret.findFault(Secret.of(value))
-                                        .map(fault -> "its value " + fault)
-                                : Optional.of("a stored secret cannot have this name"))
-                        .ifPresentOrElse(
-                                why -> skipped.put(name, why),
-                                () -> values.put(name, Secret.of(value))));
+        read.values()
+                .forEach((name, value) ->
+                        findObstacle(read, name, value)
+                                .ifPresentOrElse(
+                                        why -> skipped.put(name, why),
+                                        () -> values.put(name, Secret.of(value))));
         while (true) {
             var all = new HashSet<>(stored);
             all.addAll(values.keySet());
             StoredNames names = StoredNames.atLeast(all);
             try {
-                project.accept(names, read);
+                project.accept(
+                        names,
+                        parse(file, text, Findings.of(StoredNames.of(all)), environment).values());
                 return new DotEnvImport(values, skipped);
             } catch (BeltException.InvalidInput e) {
                 List<String> misplaced =
@@ -73,5 +69,24 @@ public record DotEnvImport(Map<String, Secret> values, Map<String, String> skipp
                 }
             }
         }
+    }
+
+    private static DotEnv parse(
+            String file, String text, Findings findings, Environment environment) {
+        return DotEnv.parse(
+                file,
+                text,
+                Variables.of(Dialect.COMPOSE, findings, environment),
+                _ -> Optional.empty());
+    }
+
+    private static Optional<String> findObstacle(DotEnv file, String name, String value) {
+        if (!SecretReferences.isStorable(name)) {
+            return Optional.of("a stored secret cannot have this name");
+        }
+        return file.isDerived(name)
+                ? Optional.of(
+                        "its value comes from another variable; keep its line, or move it to the Compose file")
+                : StoredSecret.findFault(Secret.of(value)).map(fault -> "its value " + fault);
     }
 }

@@ -1,7 +1,5 @@
 package belt.operations.applications.compose;
 
-import java.util.IdentityHashMap;
-import java.util.Collections;
 import belt.core.BeltException;
 import belt.core.yaml.YamlExpansion;
 import belt.core.yaml.YamlNode;
@@ -13,6 +11,8 @@ import belt.core.yaml.YamlProblem;
 import belt.model.Dialect.Rule;
 import belt.model.preview.Blank;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -102,7 +102,9 @@ final class Preparation {
         if (node instanceof Mapping mapping && visited.add(node)) {
             for (Pair pair : mapping.pairs()) {
                 YamlNode value = pair.value();
-                noteBlanks(pair.name(), value instanceof Sequence list ? list.items() : List.of(value));
+                noteBlanks(
+                        pair.name(),
+                        value instanceof Sequence list ? list.items() : List.of(value));
                 noteBlanks(value, visited);
             }
         }

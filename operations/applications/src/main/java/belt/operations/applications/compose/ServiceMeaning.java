@@ -3,6 +3,7 @@ package belt.operations.applications.compose;
 import belt.core.BeltException;
 import belt.core.yaml.Place;
 import belt.model.Dialect.Rule;
+import belt.model.preview.Blank;
 import belt.operations.workspace.file.FileProblem;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -53,7 +54,13 @@ record ServiceMeaning(Project project) {
 
     private Map<String, @Nullable Object> ownValues(@Nullable Object environment) {
         var given = new HashMap<String, @Nullable Object>();
-        Layer.copy(environment).forEach((name, value) -> given.put(name, own(name, value)));
+        Layer.copy(environment)
+                .forEach((name, value) -> {
+                    given.put(name, own(name, value));
+                    if (value == null) {
+                        noteIfEmpty(name, given.get(name));
+                    }
+                });
         return given;
     }
 
@@ -68,6 +75,8 @@ record ServiceMeaning(Project project) {
             files.forEach(file -> all.putAll(read(Layer.copy(file), known, all)));
             all.replaceAll((name, value) ->
                     known.stored().find(name, Optional.ofNullable((String) value)).orElse(null));
+            all.keySet().removeAll(given.keySet());
+            all.forEach(this::noteIfEmpty);
         }
         all.putAll(given);
         if (!all.isEmpty()) {
@@ -88,7 +97,7 @@ record ServiceMeaning(Project project) {
         }
         boolean raw = file.containsKey("format");
         if (project.dialect().has(Rule.DOTENV_SYNTAX) && !raw) {
-            return DotEnv.read(path, known, earlier);
+            return asCompose(path, known, earlier);
         }
         try {
             return asDocker(
@@ -99,12 +108,26 @@ record ServiceMeaning(Project project) {
         } catch (BeltException.InvalidInput e) {
             try {
                 if (!raw) {
-                    return DotEnv.read(path, known, earlier);
+                    return asCompose(path, known, earlier);
                 }
             } catch (BeltException.InvalidInput other) {
                 e.addSuppressed(other);
             }
             throw e;
+        }
+    }
+
+    private Map<String, String> asCompose(
+            Path path, Variables known, Map<String, @Nullable Object> earlier) {
+        DotEnv file = DotEnv.parse(path, known, earlier);
+        project.findings().variableUse().blanks().addAll(file.blanks());
+        return file.values();
+    }
+
+    /// An empty value that the Compose file does not spell out may be a mistake.
+    private void noteIfEmpty(String name, @Nullable Object value) {
+        if ("".equals(value)) {
+            project.findings().variableUse().blanks().add(new Blank(name, Blank.GAP));
         }
     }
 

@@ -54,6 +54,10 @@ public final class StoredNames {
         return Optional.of(reference);
     }
 
+    boolean has(String name) {
+        return stored.contains(name);
+    }
+
     /// For a required variable without a value.
     ///
     /// @return whether it counts as stored from now on

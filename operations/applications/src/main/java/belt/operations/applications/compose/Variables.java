@@ -5,6 +5,8 @@ import belt.core.ByteSize;
 import belt.core.LimitedInput;
 import belt.model.Dialect;
 import belt.model.Dialect.Rule;
+import belt.operations.workspace.invocation.Environment;
+import belt.operations.workspace.state.SecretWords;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -35,6 +37,28 @@ final class Variables {
         this.dialect = dialect;
         this.findings = findings;
         this.values = values;
+    }
+
+    /// Those of the shell and the cluster file. The latter may be built from stored secrets.
+    static Variables of(Dialect dialect, Findings findings, Environment environment) {
+        StoredNames stored = findings.variableUse().stored();
+        Function<String, Optional<String>> declared =
+                environment.deploymentVariables(name -> stored.find(name, Optional.empty()));
+        return new Variables(
+                dialect,
+                findings,
+                name -> {
+                    try {
+                        return declared.apply(name);
+                    } catch (BeltException.InvalidInput e) {
+                        // The cluster may have this variable, or the one that its value lacks.
+                        if (e.code() == ComposeProblem.VARIABLE
+                                && (stored.has(name) || stored.assume(name))) {
+                            return Optional.empty();
+                        }
+                        throw e;
+                    }
+                });
     }
 
     Optional<String> find(String name) {
@@ -94,7 +118,7 @@ final class Variables {
         return fill(text, "");
     }
 
-    /// @param gap stands for each variable that comes to nothing, unless an empty default says that it is optional
+    /// @param gap stands for each variable that comes to nothing, unless an empty default or `+` says that it is optional
     String fill(String text, String gap) {
         int dollar = text.indexOf('$');
         if (dollar < 0) {
@@ -110,14 +134,12 @@ final class Variables {
                 at = dollar + 2;
             } else if (next == '{') {
                 int end = closing(text, dollar + 2);
-                String inside = text.substring(dollar + 2, end);
-                String value = braced(inside);
-                filled.append(value.isEmpty() && !inside.matches("\\w+:?-") ? gap : value);
+                filled.append(braced(text.substring(dollar + 2, end), gap));
                 at = end + 1;
             } else {
                 int end = nameEnd(text, dollar + 1);
-                String value = end == dollar + 1 ? "$" : plain(text.substring(dollar + 1, end));
-                filled.append(value.isEmpty() ? gap : value);
+                filled.append(
+                        end == dollar + 1 ? "$" : plain(text.substring(dollar + 1, end), gap));
                 at = end;
             }
             if (filled.length() > LimitedInput.DEFINITION_BYTES) {
@@ -130,23 +152,22 @@ final class Variables {
         return filled.append(text, at, text.length()).toString();
     }
 
-    private String plain(String name) {
+    private String plain(String name, String gap) {
         String value = find(name).orElse(null);
         if (value == null) {
             findings.unset().add(name);
-            return "";
         }
-        return value;
+        return value == null || value.isEmpty() ? gap : value;
     }
 
-    private String braced(String inside) {
+    private String braced(String inside, String gap) {
         int end = nameEnd(inside, 0);
         String name = inside.substring(0, end);
         if (name.isEmpty()) {
             throw new IllegalArgumentException("missing variable name after ${: " + FORM);
         }
         if (end == inside.length()) {
-            return plain(name);
+            return plain(name, gap);
         }
         boolean colon = inside.charAt(end) == ':';
         int sign = colon ? end + 1 : end;
@@ -161,9 +182,11 @@ final class Variables {
             findings.unlikeStack().add("${" + name + "…}");
         }
         boolean there = value != null && !(colon && value.isEmpty());
+        String own = value == null || value.isEmpty() ? gap : value;
         return switch (sign < inside.length() ? inside.charAt(sign) : ' ') {
-            case '-' -> there ? String.valueOf(value) : fill(word);
-            case '+' -> there ? fill(word) : "";
+            case '-' -> !there ? fill(word, gap) : word.isEmpty() ? String.valueOf(value) : own;
+            // Without its password, a server may admit everybody.
+            case '+' -> there ? fill(word, gap) : SecretWords.isSecret(name) ? gap : "";
             case '?' -> {
                 if (!there) {
                     throw new BeltException.InvalidInput(
@@ -173,7 +196,7 @@ final class Variables {
                                     + (value == null ? " is not set" : " is empty")
                                     + (word.isEmpty() ? "" : ": " + word));
                 }
-                yield String.valueOf(value);
+                yield own;
             }
             default ->
                     throw new IllegalArgumentException(

@@ -286,7 +286,8 @@ public final class FileInstance {
 
     /// For a file that is not a template.
     ProjectSettings plainSettings() {
-        return new ProjectSettings("", Map.of(), "", Optional.empty(), List.of(), new Declared());
+        return new ProjectSettings(
+                "", Map.of(), "", Optional.empty(), List.of(), new Declared(variables, declared));
     }
 
     /// The other environments on its cluster, each with its project name, which is empty if it is not known.
@@ -312,7 +313,7 @@ public final class FileInstance {
                 composeFiles.isEmpty()
                         ? paths(key("stack").or(() -> key("compose")), variables)
                         : composeFiles,
-                new Declared());
+                new Declared(variables, declared));
     }
 
     /// What the file means: a document without variables and environments.
@@ -367,12 +368,25 @@ public final class FileInstance {
     }
 
     private final class Declared implements DeclaredVariables {
+        private final FileVariables withDotEnv;
+        private final FileVariables withoutDotEnv;
+
+        Declared(FileVariables withDotEnv, FileVariables withoutDotEnv) {
+            this.withDotEnv = withDotEnv;
+            this.withoutDotEnv = withoutDotEnv;
+        }
+
+        @Override
+        public DeclaredVariables replacing(Function<String, Optional<String>> replaced) {
+            return new Declared(withDotEnv.replacing(replaced), withoutDotEnv.replacing(replaced));
+        }
+
         @Override
         public Optional<String> find(String name) {
             // The entries of the key variables may refer to .env.
             return entries(template.find(ClusterFileKeys.VARIABLES)).containsKey(name)
-                    ? variables.findText(name)
-                    : declared.findText(name);
+                    ? withDotEnv.findText(name)
+                    : withoutDotEnv.findText(name);
         }
 
         @Override

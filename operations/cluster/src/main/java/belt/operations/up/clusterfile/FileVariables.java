@@ -16,7 +16,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Looks up the variables of a cluster file in a list of layers, of which the first with a value wins. This object is the lock.
@@ -50,6 +52,20 @@ final class FileVariables {
 
     FileVariables(List<Layer> layers) {
         this.layers = List.copyOf(layers);
+    }
+
+    /// @param replaced wins over the layers where one value refers to another
+    FileVariables replacing(Function<String, Optional<String>> replaced) {
+        Layer first =
+                (name, all) ->
+                        all.isNested()
+                                ? replaced.apply(name).map(value -> value)
+                                : Optional.empty();
+        return new FileVariables(Stream.concat(Stream.of(first), layers.stream()).toList());
+    }
+
+    private synchronized boolean isNested() {
+        return depth > 1;
     }
 
     /// The key `variables`. An entry without a value leaves its variable to the next layers.
