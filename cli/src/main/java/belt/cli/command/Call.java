@@ -28,6 +28,7 @@ import belt.operations.workspace.state.ClusterState;
 import belt.operations.workspace.state.Workspace;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
 
@@ -71,7 +72,8 @@ public record Call(
                 colours.applies(io, io.terminals().out()),
                 colours.applies(io, io.terminals().err()),
                 false,
-                values.find(Globals.CONTEXT).orElse(""));
+                values.find(Globals.CONTEXT).orElse(""),
+                values.find(Globals.ENVIRONMENT).orElse(""));
     }
 
     /// The value of an option that has a default.
@@ -110,6 +112,10 @@ public record Call(
                 out,
                 interrupts,
                 connections);
+    }
+
+    Call withIo(Io other) {
+        return new Call(spec, values, other, tree, out, interrupts, connections);
     }
 
     /// The same call with another `--timeout`.
@@ -175,6 +181,23 @@ public record Call(
         }
         return new Call(
                 spec, values.with(Globals.CONTEXT, name), io, tree, out, interrupts, connections);
+    }
+
+    /// The same call for the cluster of the selected environment, which binds as strongly as the option or variable that selected it.
+    Call inEnvironment(String cluster) {
+        if (given(Globals.ENVIRONMENT)) {
+            return onCluster(cluster);
+        }
+        var env = new HashMap<>(values.env());
+        env.put(Globals.CONTEXT.variable(), cluster);
+        return new Call(
+                spec,
+                new Values(values.options(), arguments(), env),
+                io.withEnv(env),
+                tree,
+                out,
+                interrupts,
+                connections);
     }
 
     /// The same call for the cluster of a cluster file.

@@ -5,6 +5,7 @@ import belt.agent.task.TaskWork;
 import belt.engine.NewContainer;
 import belt.model.Network;
 import belt.model.NetworkAttachment;
+import belt.model.SecretValues;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,6 +36,9 @@ public final class PlannedContainers {
                                             network.spec().internal())));
         }
         return plan.container(
-                new TaskTemplate(work).filledSpec(), plan.files(Path.of("/files")), places);
+                new TaskTemplate(work).filledSpec(),
+                plan.files(Path.of("/files")),
+                places,
+                SecretValues.NONE);
     }
 }

@@ -25,20 +25,17 @@ record Mutation(String path, String change, Supplier<String> yaml) {
 
     private static final String PLACEHOLDER = "mutated value";
 
-    /// @param variables whether scalars are also replaced with variables that have the same value
-    static List<Mutation> allOf(String yaml, boolean variables) {
+    /// Scalars are also replaced with variables that have the same value.
+    static List<Mutation> allOf(String yaml) {
         var all = new ArrayList<Mutation>();
-        collect("", Validator.load(yaml), Json::spaced, variables, all);
+        collect("", Validator.load(yaml), Json::spaced, all);
         return all;
     }
 
     /// @param document returns the document with its argument in place of the node
     private static void collect(
-            String path,
-            Object node,
-            Function<Object, String> document,
-            boolean variables,
-            List<Mutation> all) {
+            String path, Object node, Function<Object, String> document, List<Mutation> all) {
+
         var values = new ArrayList<>(VALUES);
         values.add("[" + Json.spaced(node) + "]");
         if (node instanceof Map<?, ?> map) {
@@ -64,12 +61,7 @@ record Mutation(String path, String change, Supplier<String> yaml) {
                                                         rest,
                                                         key.toString().replace('-', '_'),
                                                         value))));
-                collect(
-                        child,
-                        value,
-                        other -> document.apply(with(map, key, other)),
-                        variables,
-                        all);
+                collect(child, value, other -> document.apply(with(map, key, other)), all);
             });
         } else if (node instanceof List<?> list) {
             for (int i = 0; i < list.size(); i++) {
@@ -79,14 +71,11 @@ record Mutation(String path, String change, Supplier<String> yaml) {
                         path + "/" + i,
                         list.get(i),
                         other -> document.apply(with(list, index, other)),
-                        variables,
                         all);
             }
         } else {
             values.add("'" + node + "'");
-            if (variables) {
-                values.add("'${UNSET:-" + node + "}'");
-            }
+            values.add("'${UNSET:-" + node + "}'");
         }
         for (String value : values) {
             all.add(

@@ -120,6 +120,7 @@ final class ComposeRun implements Command {
                         false,
                         compose -> {
                             directory.set(compose.directory().toAbsolutePath().normalize());
+                            local.clear();
                             local.addAll(override(call, compose));
                         });
         String service = planned.project().spec().serviceName(call.argument(0));

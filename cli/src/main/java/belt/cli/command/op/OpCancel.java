@@ -3,6 +3,7 @@ package belt.cli.command.op;
 import belt.cli.command.Call;
 import belt.cli.command.Command;
 import belt.cli.command.Execution;
+import belt.cli.command.Neighbors;
 import belt.cli.command.ServiceGuard;
 import belt.cli.command.Spec;
 import belt.cli.output.Result;
@@ -10,8 +11,10 @@ import belt.client.ClusterClient;
 import belt.client.ServiceSummary;
 import belt.core.BeltException;
 import belt.model.ServiceSpec;
+import belt.model.UpdateStatus;
 import belt.operations.access.api.Apis;
 import belt.operations.access.api.LeaderOperations;
+import belt.operations.applications.deploy.DeploymentOperations;
 import belt.operations.membership.MembershipWiring;
 import belt.operations.membership.member.OperationDrains;
 import belt.operations.membership.tracking.ClusterOperation;
@@ -55,6 +58,11 @@ final class OpCancel implements Command {
         }
         Optional<LeaderOperations> kind = OpCommands.findKind(call, id);
         if (kind.isPresent()) {
+            Neighbors neighbors = Neighbors.of(call);
+            if (kind.get() instanceof DeploymentOperations deployments
+                    && !neighbors.projects().isEmpty()) {
+                neighbors.refuse(deployments.stack(id));
+            }
             String effect = kind.get().effectOfCancel(id);
             return Execution.of(call, PlannedChange.update("operation", id, Phrase.note(effect)))
                     .run(() -> {
@@ -129,6 +137,15 @@ final class OpCancel implements Command {
 
     private static ServiceGuard confirmRollback(
             Call call, ClusterClient client, ServiceSummary service) throws InterruptedException {
+        if (service.updateStatus().filter(UpdateStatus::isRotation).isPresent()) {
+            throw new BeltException.Refused(
+                            OperationProblem.NOT_CANCELLABLE,
+                            "the update of "
+                                    + service.name()
+                                    + " rotates a stored secret, whose earlier value is not kept")
+                    .withDetail("nothing was changed; set the secret to a working value")
+                    .withRemedy("belt secret set -p " + service.spec().project() + " NAME");
+        }
         var guard = ServiceGuard.forRollback(call);
         ServiceSpec previous = service.previousSpec().orElse(null);
         if (previous != null) { // otherwise the leader refuses

@@ -7,10 +7,12 @@ import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/// `belt secret`, `belt config` and `belt network`, each with the same four verbs.
+/// `belt secret`, `belt config` and `belt network`, each with the same four verbs, and the commands for stored secrets.
 public final class ResourceCommands implements Catalog {
     private static final List<String> NAMES =
             List.of(
+                    "secret set",
+                    "secret import",
                     "secret create",
                     "secret ls",
                     "secret inspect",
@@ -37,6 +39,8 @@ public final class ResourceCommands implements Catalog {
         String[] words = name.split(" ", 2);
         ResourceKind kind = ResourceKind.valueOf(words[0].toUpperCase(Locale.ROOT));
         return switch (words[1]) {
+            case "set" -> new SecretSet();
+            case "import" -> new SecretImport();
             case "ls" -> new ResourceLs(kind);
             case "inspect" -> new ResourceInspect(kind);
             case "rm" -> new ResourceRm(kind);

@@ -5,8 +5,10 @@ import belt.cli.command.Opt;
 import belt.core.BeltException;
 import belt.operations.applications.compose.Compose;
 import belt.operations.applications.compose.ComposeReader;
+import belt.operations.applications.compose.StoredNames;
 import belt.operations.workspace.file.FileProblem;
 import belt.operations.workspace.file.OperatorFile;
+import belt.operations.workspace.invocation.ProjectSettings;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -26,13 +28,15 @@ final class ComposeOptions {
 
     /// Reads them, and reports the keys that a stack ignores.
     Compose read(Call call) {
-        List<Path> given = call.get(variables).stream().map(call.io()::path).toList();
-        List<String> names = names(call);
-
-        Compose compose =
-                ComposeReader.read(names, given, call.io().directory(), call.io().environment());
+        Compose compose = reader(call).readStack(StoredNames.none());
         compose.notices().forEach(call.out()::warn);
         return compose;
+    }
+
+    ComposeReader reader(Call call) {
+        List<Path> given = call.get(variables).stream().map(call.io()::path).toList();
+        return new ComposeReader(
+                names(call), given, call.io().directory(), call.io().environment());
     }
 
     /// Says which files `docker compose` would choose by itself. They stay unread, since they mostly hold the settings of a developer's machine.
@@ -67,6 +71,10 @@ final class ComposeOptions {
             return given.stream()
                     .map(name -> name.startsWith("~/") ? call.io().path(name).toString() : name)
                     .toList();
+        }
+        List<Path> declared = call.io().project().map(ProjectSettings::files).orElse(List.of());
+        if (!declared.isEmpty()) {
+            return declared.stream().map(Path::toString).toList();
         }
         Path folder = call.io().directory();
         nameUnread(call);

@@ -5,9 +5,13 @@ import belt.cli.command.Command;
 import belt.cli.command.Exit;
 import belt.cli.command.Globals;
 import belt.cli.command.Opt;
+import belt.cli.command.PlanHeading;
 import belt.cli.command.Spec;
 import belt.client.ClusterClient;
 import belt.core.BeltException;
+import belt.operations.applications.compose.Compose;
+import belt.operations.applications.compose.ComposeReader;
+import belt.operations.applications.compose.Reading;
 import belt.operations.applications.deploy.Application;
 import belt.operations.applications.deploy.DeploymentWait;
 import belt.operations.applications.stack.Leftovers;
@@ -65,20 +69,28 @@ public final class StackDeploy implements Command {
     @Override
     public int run(Call call) throws InterruptedException {
         String name = stackName(call.argument(0));
-        Application application =
-                Application.read(
-                        call.io().environment(),
-                        call.out(),
-                        name,
-                        compose.read(call),
-                        call.has(registryAuth));
-        return DeployRun.replanning(call, () -> deploy(call, name, application));
+        ComposeReader reader = compose.reader(call);
+        Reading<Application> reading =
+                Reading.begin(
+                        stored -> read(call, name, reader.readStack(stored)),
+                        () -> Reading.storedNames(call.apis().recentManager(), name));
+        return DeployRun.replanning(call, () -> deploy(call, name, reading));
     }
 
-    private int deploy(Call call, String name, Application application)
+    private Application read(Call call, String name, Compose files) throws InterruptedException {
+        files.certainNotices().forEach(call.out()::warnOnce);
+        return Application.read(
+                call.io().environment(), call.out(), name, files, call.has(registryAuth));
+    }
+
+    private int deploy(Call call, String name, Reading<Application> reading)
             throws InterruptedException {
-        call.apis().readAhead(PlanningReads.of(name));
-        ClusterClient manager = call.apis().manager().client();
+        Application application =
+                reading.settle(() -> Reading.storedNames(connect(call, name), name));
+        application.compose().notices().forEach(call.out()::warnOnce);
+        PlanHeading.show(call, application.compose(), application.spec().services().values());
+        ClusterClient manager =
+                reading.usesVariables() ? call.apis().recentManager() : connect(call, name);
         var options =
                 new StackPlanner.Options(
                         call.has(prune) ? Leftovers.PRUNE : Leftovers.KEEP, call.get(resolve));
@@ -102,6 +114,11 @@ public final class StackDeploy implements Command {
                                     : "belt stack services " + name);
             return Exit.DONE;
         });
+    }
+
+    private static ClusterClient connect(Call call, String name) throws InterruptedException {
+        call.apis().readAhead(PlanningReads.of(name));
+        return call.apis().manager().client();
     }
 
     /// @throws BeltException.InvalidInput if nothing in a cluster could be called so

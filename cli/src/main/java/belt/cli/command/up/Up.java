@@ -7,6 +7,7 @@ import belt.cli.command.Globals;
 import belt.cli.command.LockedRun;
 import belt.cli.command.LockoutWatch;
 import belt.cli.command.Opt;
+import belt.cli.command.PlanHeading;
 import belt.cli.command.Spec;
 import belt.cli.command.UnusedOptions;
 import belt.core.BeltException;
@@ -15,6 +16,7 @@ import belt.operations.Progress;
 import belt.operations.access.AccessWiring;
 import belt.operations.access.api.Apis;
 import belt.operations.applications.ApplicationsWiring;
+import belt.operations.applications.compose.Reading;
 import belt.operations.applications.deploy.DeploymentWait;
 import belt.operations.applications.stack.plan.StackPlan;
 import belt.operations.diagnosis.DiagnosisWiring;
@@ -26,6 +28,7 @@ import belt.operations.up.Feasibility;
 import belt.operations.up.UpWiring;
 import belt.operations.up.clusterfile.ClusterFile;
 import belt.operations.workspace.cluster.ClusterContext;
+import belt.operations.workspace.invocation.Invocation;
 import belt.operations.workspace.state.ClusterState;
 import belt.provider.ProviderType;
 import java.util.ArrayList;
@@ -40,6 +43,14 @@ final class Up implements Command {
             Opt.flag("--with-registry-auth")
                     .help(
                             "send your registry credentials to the nodes for images in Compose files");
+
+    private final Opt<Boolean> render =
+            Opt.flag("--render")
+                    .help(
+                            "print the cluster file with its template and variables resolved, and exit");
+    private final Opt<Boolean> showSecrets =
+            Opt.flag("--show-secrets")
+                    .help("with --render, include the values that may be secrets");
 
     private final StarterOptions starter = new StarterOptions();
     private final UpRounds.PlanExecutor executor;
@@ -56,7 +67,7 @@ final class Up implements Command {
                         .askingManager()
                         .arguments(FileArgument.SYNTAX)
                         .executingItsPlan()
-                        .options(registryAuth)
+                        .options(registryAuth, render, showSecrets)
                         .example("belt up", "apply belt.yaml in the current directory")
                         .example("belt up quickstart", "start the bundled example")
                         .example(
@@ -77,6 +88,13 @@ final class Up implements Command {
 
     @Override
     public int run(Call call) throws InterruptedException {
+        if (call.given(render) && call.has(render)) {
+            call.out()
+                    .document(
+                            FileArgument.read(call).source().rendered().data(call.has(showSecrets)),
+                            "yaml");
+            return Exit.DONE;
+        }
         UnusedOptions.rejectLimits(call); // before belt.yaml is written
         ClusterFile file =
                 StarterFile.offer(call, starter).orElseGet(() -> FileArgument.read(call));
@@ -89,22 +107,12 @@ final class Up implements Command {
             UnusedOptions.reject(call, Globals.NODES, "the cluster has no nodes yet");
         }
         UnusedOptions.requireKnownHost(call);
+        PlanHeading.showEnvironment(call, file.source().project().environment());
         List<ProviderType> needs = FileProviders.of(call, file);
-        ComposePart compose =
-                ComposePart.of(
-                        call.invocation().environment(),
-                        call.invocation().out(),
-                        file,
-                        call.has(registryAuth));
+        ComposePart compose = readProject(call, file);
+        PlanHeading.show(
+                call, file.source().project(), compose.findCompose(), compose.definedServices());
 
-        for (ClusterFile.Service service : file.services()) {
-            if (service.wanted().env().stream().anyMatch(each -> each.contains("${"))) {
-                call.out()
-                        .warn(
-                                service.where()
-                                        + ": ${…} is not expanded; variables are substituted only in Compose files");
-            }
-        }
         boolean fresh = !call.workspace().clusters().contains(file.name());
         ClusterState existing = fresh ? null : call.workspace().require(file.name());
         if (existing == null) {
@@ -156,6 +164,25 @@ final class Up implements Command {
             applied.get().skipped().requireNone();
         }
         return Exit.DONE;
+    }
+
+    private ComposePart readProject(Call call, ClusterFile file) throws InterruptedException {
+        Invocation invocation = call.invocation();
+        if (!call.workspace().clusters().contains(file.name())) {
+            return ComposePart.of(
+                    invocation.environment(), invocation.out(), file, call.has(registryAuth));
+        }
+        return ComposePart.of(
+                invocation.environment(),
+                invocation.out(),
+                file,
+                call.has(registryAuth),
+                project ->
+                        Reading.storedNames(
+                                new AccessWiring(invocation, call.workspace().require(file.name()))
+                                        .apis()
+                                        .recentManager(),
+                                project));
     }
 
     private static void awaitServices(

@@ -8,6 +8,7 @@ import belt.model.LogDriver;
 import belt.model.Mount;
 import belt.model.ProjectMount;
 import belt.model.Resources;
+import belt.model.SecretReferences;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -95,7 +96,11 @@ record DrillContainer(InspectedContainer original, List<Copy> copies) {
         return new NewContainer(
                 name,
                 spec,
-                Map.of(),
+                config.has("Labels", SecretReferences.LABEL)
+                        ? Map.of(
+                                SecretReferences.LABEL,
+                                config.text("Labels", SecretReferences.LABEL))
+                        : Map.of(),
                 new Resources(
                         host.number("NanoCpus"),
                         host.number("Memory"),

@@ -10,6 +10,7 @@ import belt.model.ContainerSpec;
 import belt.model.Dialect.Rule;
 import belt.model.Mount;
 import belt.model.NetworkAttachment;
+import belt.model.SecretValues;
 import belt.model.TaskId;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,12 +27,12 @@ record ContainerInputs(
         ImagePulls images,
         @Nullable ProjectFiles projectFiles,
         ContainerNetworks networks) {
-    NewContainer prepare() throws InterruptedException {
+    NewContainer prepare(SecretValues stored) throws InterruptedException {
         List<Mount> files = new ArrayList<>(files());
         List<ContainerPlan.Place> places = places();
         writeNameFiles("")
                 .ifPresent(names -> files.addAll(names.mounts(work.spec().container(), files)));
-        ContainerSpec filled = new TaskTemplate(work).filledSpec();
+        ContainerSpec filled = new TaskTemplate(work).filledSpec(stored);
         if (projectFiles != null) {
             filled =
                     filled.change()
@@ -41,7 +42,8 @@ record ContainerInputs(
         return plan().container(
                         filled.change().image(images.engineName(filled.image())).build(),
                         files,
-                        places);
+                        places,
+                        stored);
     }
 
     /// Brings the files up to date before each start.

@@ -80,8 +80,9 @@ final class ExecController implements Controller, ExecWatch.Watched {
     @Override
     public Observation start() throws InterruptedException {
         if (!folder.started()) {
+            var plan = new ExecPlan(work, work.storedSecrets());
             startLimiter.launch(() -> {
-                launch(new ExecPlan(work));
+                launch(plan);
                 return true;
             });
         }

@@ -9,6 +9,8 @@ import belt.agent.task.TaskWork;
 import belt.core.BeltException;
 import belt.core.Bytes;
 import belt.model.FileReference;
+import belt.model.SecretReferences;
+import belt.model.SecretValues;
 import belt.model.TemplateField;
 import java.util.List;
 import java.util.Map;
@@ -20,7 +22,7 @@ import java.util.regex.Matcher;
 ///
 /// @param work the task
 /// @param contents the content of its secrets and configs, by id
-record FileTemplate(TaskWork work, Map<String, Bytes> contents) {
+record FileTemplate(TaskWork work, Map<String, Bytes> contents, SecretValues stored) {
     Bytes fill(FileReference file, Bytes content) {
         // one character per byte: the content may be binary
         Matcher action = TemplateField.ACTION.matcher(new String(content.toArray(), ISO_8859_1));
@@ -73,7 +75,10 @@ record FileTemplate(TaskWork work, Map<String, Bytes> contents) {
                         .reduce((_, last) -> last)
                         .map(each -> each.substring(name.length() + 1))
                         .orElse("");
-        return Optional.of(bytewise(new TaskTemplate(work).fill(value)));
+        return Optional.of(
+                bytewise(
+                        SecretReferences.resolve(
+                                new TaskTemplate(work).fill(value), stored::require)));
     }
 
     private static String bytewise(String text) {

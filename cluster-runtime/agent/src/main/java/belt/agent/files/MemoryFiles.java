@@ -6,11 +6,13 @@ import belt.agent.task.TaskWork;
 import belt.api.TaskMessage.FileReply;
 import belt.core.BeltException;
 import belt.core.Bytes;
+import belt.core.codec.RecordCodec;
 import belt.linux.Command;
 import belt.linux.MountTable;
 import belt.model.ContainerSpec;
 import belt.model.FileKind;
 import belt.model.FileReference;
+import belt.model.SecretValues;
 import belt.model.TaskId;
 import java.io.IOException;
 import java.nio.channels.ClosedByInterruptException;
@@ -82,6 +84,12 @@ public final class MemoryFiles implements TaskFiles {
     }
 
     @Override
+    public SecretValues storedSecrets(TaskWork work) throws InterruptedException {
+        return RecordCodec.of(SecretValues.class)
+                .decode(requests.ask(work.id(), SecretValues.FILE).content().toArray());
+    }
+
+    @Override
     public void link(TaskId creator, TaskId task) throws InterruptedException {
         lock.lockInterruptibly();
         try {
@@ -109,7 +117,10 @@ public final class MemoryFiles implements TaskFiles {
                 raw.put(file.id(), reply.content());
             }
         }
-        var template = new FileTemplate(work, raw);
+        boolean templated =
+                replies.values().stream().anyMatch(reply -> !reply.template().isEmpty());
+        var template =
+                new FileTemplate(work, raw, templated ? work.storedSecrets() : SecretValues.NONE);
         var contents = new ArrayList<Content>();
         for (FileKind kind : FileKind.values()) {
             for (FileReference file :

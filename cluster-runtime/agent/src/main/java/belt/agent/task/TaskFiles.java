@@ -1,6 +1,7 @@
 package belt.agent.task;
 
 import belt.core.BeltException;
+import belt.model.SecretValues;
 import belt.model.TaskId;
 import java.nio.file.Path;
 import java.util.function.Predicate;
@@ -27,6 +28,13 @@ public interface TaskFiles {
     /// @return the folder that holds them, each at its path in a container
     /// @throws BeltException.Unreachable if the leader cannot be reached at the moment
     Path place(TaskWork work) throws InterruptedException;
+
+    /// The current values of the stored secrets that a task's container refers to.
+    ///
+    /// @throws BeltException.Unreachable if the leader cannot be reached at the moment
+    default SecretValues storedSecrets(TaskWork work) throws InterruptedException {
+        throw new BeltException.Bug("task " + work.name() + " has stored secrets");
+    }
 
     /// Makes a task's files available at the paths of the ended task that created its container.
     default void link(TaskId creator, TaskId task) throws InterruptedException {}

@@ -4,6 +4,8 @@ import belt.agent.problem.AgentProblem;
 import belt.core.BeltException;
 import belt.model.ContainerSpec;
 import belt.model.Mount;
+import belt.model.SecretReferences;
+import belt.model.SecretValues;
 import belt.model.TaskOption;
 import belt.model.TemplateField;
 import belt.model.TemplateValues;
@@ -46,6 +48,11 @@ public final class TaskTemplate {
                 .env(Stream.concat(env, resources()).toList())
                 .mounts(spec.mounts().stream().map(this::fill).toList())
                 .build();
+    }
+
+    /// The same with the values of its stored secrets, in which no template is expanded.
+    public ContainerSpec filledSpec(SecretValues stored) {
+        return SecretReferences.resolve(filledSpec(), stored::require);
     }
 
     /// The generic resources assigned to the task, in Swarm's form: `DOCKER_RESOURCE_SSD=2`, or

@@ -3,6 +3,8 @@ package belt.agent.task;
 import belt.api.TaskMessage.AssignedTask;
 import belt.model.Dialect;
 import belt.model.PortConfig;
+import belt.model.SecretReferences;
+import belt.model.SecretValues;
 import belt.model.ServiceSpec;
 import belt.model.ServiceVolumes;
 import belt.model.TaskId;
@@ -24,6 +26,15 @@ public record TaskWork(
         TaskFiles files) {
     public TaskId id() {
         return task.id();
+    }
+
+    /// Asks the leader, unless the container refers to none.
+    ///
+    /// @throws belt.core.BeltException.Unreachable if the leader cannot be reached at the moment
+    public SecretValues storedSecrets() throws InterruptedException {
+        return SecretReferences.in(spec.container()).isEmpty()
+                ? SecretValues.NONE
+                : files.storedSecrets(this);
     }
 
     /// Whether it has secrets or configs.

@@ -7,6 +7,7 @@ import belt.agent.testing.Specs;
 import belt.engine.plugin.NetworkPlugin;
 import belt.model.Dialect;
 import belt.model.NetworkAttachment;
+import belt.model.SecretValues;
 import belt.model.ServiceSpec;
 import java.util.List;
 import java.util.Map;
@@ -20,7 +21,7 @@ class ContainerPlanTest {
                         new NetworkAttachment("shop", List.of("10.61.0.5/24")),
                         new EngineSide("shop", false, List.of("10.61.0.1"), false));
         return new ContainerPlan(Specs.work("a", spec))
-                .container(spec.container(), List.of(), List.of(place))
+                .container(spec.container(), List.of(), List.of(place), SecretValues.NONE)
                 .attachments()
                 .getFirst()
                 .options();
@@ -57,7 +58,7 @@ class ContainerPlanTest {
 
         var attachments =
                 new ContainerPlan(Specs.work("a", spec))
-                        .container(spec.container(), List.of(), places)
+                        .container(spec.container(), List.of(), places, SecretValues.NONE)
                         .attachments();
 
         assertThat(attachments.getFirst().options()).containsOnlyKeys(NetworkPlugin.PREFIX);

@@ -6,6 +6,8 @@ import belt.api.Message;
 import belt.api.TaskMessage;
 import belt.api.TaskMessage.FileReply;
 import belt.core.Bytes;
+import belt.core.codec.RecordCodec;
+import belt.model.SecretValues;
 import belt.model.TaskId;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -35,6 +37,13 @@ public final class FakeFiles implements AutoCloseable {
     public FakeFiles with(String id, String template, String content) {
         var bytes = Bytes.of(content.getBytes(StandardCharsets.UTF_8));
         stored.put(id, new FileReply(new TaskId(""), id, template, bytes, ""));
+        return this;
+    }
+
+    public FakeFiles with(SecretValues values) {
+        var bytes = Bytes.of(RecordCodec.of(SecretValues.class).encode(values));
+        stored.put(
+                SecretValues.FILE, new FileReply(new TaskId(""), SecretValues.FILE, "", bytes, ""));
         return this;
     }
 

@@ -9,6 +9,7 @@ import belt.control.ops.ServiceOps;
 import belt.control.problem.ControlProblem;
 import belt.control.wait.Failed;
 import belt.core.BeltException;
+import belt.core.Secret;
 import belt.core.Words;
 import belt.model.Network;
 import belt.model.NetworkSpec;
@@ -50,12 +51,21 @@ public record ObjectWrites(Store store, ServiceOps services, ImagePlatforms plat
 
     /// @throws StateWriter.Stale if the service has changed since it was read, so that the step is repeated
     public void change(Proposer log, Service seen, UnaryOperator<ServiceSpec> edit) {
+        unlessStale(() ->
+                services.through(log)
+                        .update(
+                                seen.id(),
+                                seen.meta().version(),
+                                platforms.forUpdate(seen.spec(), edit.apply(seen.spec()))));
+    }
+
+    void renewSecrets(Proposer log, Service seen) {
+        unlessStale(() -> services.through(log).renewSecrets(seen.id(), seen.meta().version()));
+    }
+
+    private static void unlessStale(Runnable write) {
         try {
-            services.through(log)
-                    .update(
-                            seen.id(),
-                            seen.meta().version(),
-                            platforms.forUpdate(seen.spec(), edit.apply(seen.spec())));
+            write.run();
         } catch (BeltException.Conflict e) {
             throw e.code() == ControlProblem.OUT_OF_SEQUENCE ? new StateWriter.Stale() : e;
         }
@@ -74,6 +84,18 @@ public record ObjectWrites(Store store, ServiceOps services, ImagePlatforms plat
     private static boolean stays(PortConfig port, List<String> released) {
         return port.mode() == PublishMode.HOST
                 || !released.contains(port.published() + "/" + Words.lower(port.protocol()));
+    }
+
+    public void setSecret(Proposer log, String project, String name, Secret value) {
+        if (!services.through(log).secrets().set(project, name, value)) {
+            throw new StateWriter.Stale();
+        }
+    }
+
+    public void removeSecret(Proposer log, String project, String name) {
+        if (!services.through(log).secrets().remove(project, name)) {
+            throw new StateWriter.Stale();
+        }
     }
 
     Service require(ServiceId id) {

@@ -11,6 +11,7 @@ import belt.model.Node;
 import belt.model.NodeState;
 import belt.model.PortConfig;
 import belt.model.Protocol;
+import belt.model.SecretReferences;
 import belt.model.Service;
 import belt.model.ServiceId;
 import belt.model.ServiceSpec;
@@ -207,6 +208,13 @@ public final class RouteChecks {
                                 new BeltException.InvalidInput(
                                         ControlProblem.FILE_MISSING,
                                         "there is no " + kind + " " + name));
+        if (file.labels().containsKey(SecretReferences.LABEL)) {
+            throw new BeltException.InvalidInput(
+                    ControlProblem.INVALID_SPEC,
+                    "routes cannot use stored secrets; create it with belt "
+                            + kind
+                            + " create, and declare it as external");
+        }
         Cluster cluster = Optional.ofNullable(view.cluster()).orElseThrow(SwarmTexts::noCluster);
         return new String(
                 DataKey.of(cluster.dataKey()).open(file.sealed(), file.id()).toArray(),

@@ -3,11 +3,14 @@ package belt.daemon.testkit;
 import belt.agent.task.Controller;
 import belt.agent.task.Exit;
 import belt.agent.task.Observation;
+import belt.agent.task.TaskTemplate;
 import belt.agent.task.TaskWork;
 import belt.agent.usage.CgroupUsage;
 import belt.core.Sha256;
 import belt.engine.LogQuery;
+import belt.model.ContainerSpec;
 import belt.model.ContainerStatus;
+import belt.model.SecretValues;
 import belt.model.ServiceSpec;
 import belt.model.TaskId;
 import java.nio.charset.StandardCharsets;
@@ -38,6 +41,7 @@ public final class FakeTask {
     private final CompletableFuture<Exit> exit = new CompletableFuture<>();
     private final List<Line> output = new ArrayList<>();
     private volatile Consumer<String> onDelay = _ -> {};
+    private volatile SecretValues stored = SecretValues.NONE;
     private boolean started;
     private boolean ended;
     private int exitCode;
@@ -72,6 +76,11 @@ public final class FakeTask {
     /// Its service's, as it was when the task was made.
     public ServiceSpec spec() {
         return work.spec();
+    }
+
+    /// As an engine would have got it, with the stored secrets of the time when it was prepared.
+    public ContainerSpec container() {
+        return new TaskTemplate(work).filledSpec(stored);
     }
 
     /// What its agent has received.
@@ -187,6 +196,7 @@ public final class FakeTask {
         @Override
         public Observation prepare() throws InterruptedException {
             rules.apply(FakeTasks.Step.PREPARE, FakeTask.this);
+            stored = work.storedSecrets();
             return observe();
         }
 

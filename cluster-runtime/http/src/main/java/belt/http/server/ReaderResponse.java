@@ -6,6 +6,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import org.eclipse.jetty.http.HttpFields;
 import org.eclipse.jetty.http.HttpHeader;
@@ -17,12 +18,16 @@ import org.jspecify.annotations.Nullable;
 
 /// The response to a client that may only read. Every byte passes through it, whether this node, the leader or an engine has produced it.
 /// JSON loses its {@link HiddenValues}, one document or element of a list at a time. Only logs, metrics and pings may be anything else; other
-/// bodies fail. For one thread at a time.
+/// bodies fail. For the role `deploy`, only the engine's descriptions of containers pass through it. For one thread at a time.
 final class ReaderResponse extends Response.Wrapper {
     private static final Pattern PLAIN =
             Pattern.compile("/_ping|/metrics|/(containers|services|tasks)/.+/logs");
 
+    private static final Pattern CONTAINERS =
+            Pattern.compile("/containers/(.+/)?json|/events|/system/df");
+
     private final String path;
+    private final UnaryOperator<@Nullable Object> hiding;
 
     /// The object that has begun and not ended.
     private final ByteArrayOutputStream object = new ByteArrayOutputStream();
@@ -32,9 +37,18 @@ final class ReaderResponse extends Response.Wrapper {
     private boolean escaped;
 
     /// @param path without its version
-    ReaderResponse(Request request, Response wrapped, String path) {
+    ReaderResponse(
+            Request request,
+            Response wrapped,
+            String path,
+            UnaryOperator<@Nullable Object> hiding) {
         super(request, wrapped);
+        this.hiding = hiding;
         this.path = path;
+    }
+
+    static boolean describesContainers(String path) {
+        return CONTAINERS.matcher(path).matches();
     }
 
     /// The request without the offer of a compression, which would make the response unreadable here.
@@ -102,7 +116,7 @@ final class ReaderResponse extends Response.Wrapper {
             }
             (inObject || depth > 0 ? object : shown).write(next);
             if (inObject && depth == 0) {
-                Object clean = HiddenValues.remove(JsonObject.parseAny(object.toByteArray()));
+                Object clean = hiding.apply(JsonObject.parseAny(object.toByteArray()));
                 shown.writeBytes(Json.compact(clean).getBytes(StandardCharsets.UTF_8));
                 object.reset();
             }

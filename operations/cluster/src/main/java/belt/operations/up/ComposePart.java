@@ -3,6 +3,7 @@ package belt.operations.up;
 import belt.client.ClusterClient;
 import belt.client.PublishedPort;
 import belt.core.BeltException;
+import belt.core.StackLabel;
 import belt.model.ServiceSpec;
 import belt.model.image.ClusterImage;
 import belt.model.route.Route;
@@ -11,11 +12,13 @@ import belt.operations.applications.compose.Compose;
 import belt.operations.applications.compose.ComposeFiles;
 import belt.operations.applications.compose.ComposeReader;
 import belt.operations.applications.compose.ProjectReader;
+import belt.operations.applications.compose.Reading;
 import belt.operations.applications.deploy.Application;
 import belt.operations.applications.image.ImageProblem;
 import belt.operations.applications.image.ServiceBuild;
 import belt.operations.applications.project.FormerStack;
 import belt.operations.applications.service.BackupSpecs;
+import belt.operations.applications.stack.EnvironmentLabel;
 import belt.operations.applications.stack.Leftovers;
 import belt.operations.applications.stack.LiveStack;
 import belt.operations.applications.stack.PortExposure;
@@ -31,6 +34,7 @@ import belt.operations.up.clusterfile.DnsEntry;
 import belt.operations.workspace.cluster.HelloSource;
 import belt.operations.workspace.file.FileProblem;
 import belt.operations.workspace.invocation.Environment;
+import belt.operations.workspace.invocation.ProjectSettings;
 import belt.operations.workspace.invocation.Reporter;
 import belt.operations.workspace.plan.PlannedChange;
 import java.util.ArrayList;
@@ -48,57 +52,110 @@ import java.util.stream.Stream;
 /// Where the file names none any more, what `up` made for the former ones is removed.
 public final class ComposePart {
     private final ClusterFile file;
-    private final Optional<StackSpec> spec;
-    private final Optional<Application> application;
+
+    /// These two are provisional until {@link #settle} has learned the project's stored secrets.
+    private Optional<StackSpec> spec;
+
+    private Optional<Application> application;
+    private final Optional<Reading<Application>> reading;
+    private final Reporter out;
 
     /// Whether the stack is named after its directory, which can change unintentionally.
     private final boolean unnamed;
 
-    private ComposePart(ClusterFile file, Optional<Application> application, boolean unnamed) {
+    private ComposePart(
+            ClusterFile file,
+            Optional<Reading<Application>> reading,
+            Reporter out,
+            boolean unnamed) {
         this.file = file;
-        this.application = application;
+        this.reading = reading;
+        this.out = out;
+        this.application = reading.map(Reading::provisional);
         this.spec = application.map(Application::spec);
         this.unnamed = unnamed;
     }
 
-    /// Reads the files.
+    /// Reads the files, for a cluster that does not exist yet.
     ///
     /// @param registryAuth whether nodes pull images with what `docker login` keeps here
     /// @throws BeltException.InvalidInput if one is wrong, or wants a port that the cluster's file gives to a service of its own
     public static ComposePart of(
-            Environment environment, Reporter out, ClusterFile file, boolean registryAuth)
+            Environment operator, Reporter out, ClusterFile file, boolean registryAuth)
             throws InterruptedException {
+        ComposePart part = of(operator, out, file, registryAuth, _ -> Set.of());
+        part.settle(Set::of);
+        return part;
+    }
+
+    public interface StoredSecrets {
+        Set<String> names(String project) throws InterruptedException;
+    }
+
+    /// The same for an existing cluster. Valid files need no manager, so that `belt up` can still repair the machines.
+    public static ComposePart of(
+            Environment operator,
+            Reporter out,
+            ClusterFile file,
+            boolean registryAuth,
+            StoredSecrets stored)
+            throws InterruptedException {
+        ProjectSettings settings = file.source().project();
+        Environment environment = operator.withProject(settings);
         Optional<ProjectReader> project =
                 findProject(environment, file).map(found -> new ProjectReader(found, environment));
-        Optional<Compose> files =
-                project.map(reader -> reader.readStrictly(List.of()))
-                        .or(() ->
-                                file.compose().isEmpty()
-                                        ? Optional.empty()
-                                        : Optional.of(
-                                                ComposeReader.read(
-                                                        file.compose(),
-                                                        environment.directory(),
-                                                        environment)));
-        if (files.isEmpty()) {
-            return new ComposePart(file, Optional.empty(), false);
+        if (project.isEmpty() && file.compose().isEmpty()) {
+            return new ComposePart(file, Optional.empty(), out, false);
         }
-        Compose compose = files.get();
-        compose.notices().forEach(out::warn);
-        Application application =
-                Application.read(
-                                environment,
-                                out,
-                                compose.name().isEmpty() ? file.name() : compose.name(),
-                                compose,
-                                registryAuth)
-                        .withRestarts(Application.Restarts.WITH_CHANGES);
-        refuseSharedPorts(file, application.spec());
-        application.spec().requireWildcardZones(() -> file.dns().map(DnsEntry::settings));
+        var stack =
+                new ComposeReader(file.compose(), List.of(), environment.directory(), environment);
+        Reading<Application> reading =
+                Reading.begin(
+                        names -> {
+                            Compose compose =
+                                    project.map(reader -> reader.readStrictly(List.of(), names))
+                                            .orElseGet(() -> stack.readStack(names));
+                            compose.certainNotices().forEach(out::warnOnce);
+                            Application application =
+                                    Application.read(
+                                                    environment,
+                                                    out,
+                                                    stackName(file, compose.name()),
+                                                    compose,
+                                                    registryAuth)
+                                            .withRestarts(Application.Restarts.WITH_CHANGES);
+                            refuseSharedPorts(file, application.spec());
+                            application
+                                    .spec()
+                                    .requireWildcardZones(() -> file.dns().map(DnsEntry::settings));
+                            return application;
+                        },
+                        () ->
+                                stored.names(
+                                        project.map(ProjectReader::name)
+                                                .orElseGet(() -> stackName(file, ""))));
         return new ComposePart(
                 file,
-                Optional.of(application),
+                Optional.of(reading),
+                out,
                 project.filter(reader -> reader.findExplicitName().isEmpty()).isPresent());
+    }
+
+    /// @param own the name in the Compose files, which may be empty
+    private static String stackName(ClusterFile file, String own) {
+        return Stream.of(file.source().project().name(), own)
+                .filter(name -> !name.isEmpty())
+                .findFirst()
+                .orElse(file.name());
+    }
+
+    private void settle(Reading.Cluster cluster) throws InterruptedException {
+        if (reading.isPresent()) {
+            Application settled = reading.get().settle(cluster);
+            settled.compose().notices().forEach(out::warnOnce);
+            application = Optional.of(settled);
+            spec = Optional.of(settled.spec());
+        }
     }
 
     /// The files of the key `project`.
@@ -107,6 +164,11 @@ public final class ComposePart {
                 .map(directory ->
                         ComposeFiles.require(
                                 ComposeFiles.Request.in(environment.path(directory)), environment));
+    }
+
+    /// The content of the Compose files.
+    public Optional<Compose> findCompose() {
+        return application.map(Application::compose);
     }
 
     /// The credentials with which nodes pull the stack's images.
@@ -182,7 +244,7 @@ public final class ComposePart {
     }
 
     /// The specs of all services: the file's own and the stack's.
-    List<ServiceSpec> definedServices() {
+    public List<ServiceSpec> definedServices() {
         return Stream.concat(
                         file.services().stream().map(ClusterFile.Service::wanted),
                         spec.stream().flatMap(stack -> stack.services().values().stream()))
@@ -250,8 +312,25 @@ public final class ComposePart {
                 others);
     }
 
-    private boolean isOurs(String service, Map<String, String> labels) {
+    boolean hasEnvironment() {
+        return !file.source().project().environment().isEmpty();
+    }
+
+    /// Whether a service is removed if its stack is not the file's. With environments, such a stack may be that of another branch.
+    private boolean isRemovable(Map<String, String> labels) {
         return labels.containsKey(StackSpec.UP_MARK)
+                && !labels.containsKey(EnvironmentLabel.NAME)
+                && !hasEnvironment();
+    }
+
+    /// Whether a service may belong to another environment on this cluster.
+    boolean isNeighbor(String service, Map<String, String> labels) {
+        return !isOurs(service, labels)
+                && labels.containsKey(hasEnvironment() ? StackLabel.NAME : StackSpec.UP_MARK);
+    }
+
+    private boolean isOurs(String service, Map<String, String> labels) {
+        return isRemovable(labels)
                 || services().contains(service)
                 || spec.filter(stack -> stack.has(labels)).isPresent();
     }
@@ -271,12 +350,13 @@ public final class ComposePart {
     /// @param currentState with the stack
     public List<StackPlan> plan(Apis apis, CurrentState currentState) throws InterruptedException {
         if (currentState.nodes().isEmpty()) {
+            settle(Set::of);
             spec.ifPresent(stack -> StackChecks.checkContainers(stack, LiveStack.NOTHING));
             return planNew();
         }
         boolean former =
                 currentState.services().values().stream()
-                        .anyMatch(each -> each.live().labels().containsKey(StackSpec.UP_MARK));
+                        .anyMatch(each -> isRemovable(each.live().labels()));
         return spec.isPresent() || former ? compared(apis) : List.of();
     }
 
@@ -284,7 +364,11 @@ public final class ComposePart {
         ClusterClient manager = apis.manager().client();
         LiveStack live = LiveStack.of(manager);
         String name = spec.map(StackSpec::name).orElse("");
+        settle(() -> Reading.storedNames(manager, name));
         var plans = new ArrayList<>(StackPlan.abandoned(live, name));
+        plans.removeIf(plan ->
+                live.of(plan.stack()).services().stream()
+                        .anyMatch(each -> isNeighbor(each.name(), each.labels())));
         if (spec.isPresent()) {
             if (unnamed) {
                 if (!plans.isEmpty()) {

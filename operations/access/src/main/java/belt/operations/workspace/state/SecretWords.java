@@ -1,5 +1,6 @@
 package belt.operations.workspace.state;
 
+import belt.model.SecretReferences;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -73,7 +74,11 @@ public final class SecretWords {
 
     /// One word: `KEY=VALUE` with the name of a secret loses its value, a join token is removed.
     public static String redacted(String word) {
-        if (word.startsWith(JOIN_TOKEN)) {
+        if (word.startsWith(JOIN_TOKEN)
+                || word.matches(
+                        "(--import=)?"
+                                + Pattern.quote(PipelineCredential.PREFIX)
+                                + "[A-Za-z0-9+/]{100,}")) {
             return HIDDEN;
         }
         int equals = word.indexOf('=');
@@ -81,6 +86,7 @@ public final class SecretWords {
         boolean secret =
                 equals > 0
                         && isSecret(word.substring(0, equals))
+                        && !SecretReferences.isOne(value)
                         && PLACES.stream().noneMatch(value::startsWith);
         return secret
                 ? word.substring(0, equals + 1) + HIDDEN

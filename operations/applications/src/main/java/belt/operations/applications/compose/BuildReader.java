@@ -81,6 +81,10 @@ final class BuildReader {
         build.objects("secrets")
                 .forEach(each ->
                         secrets.put(each.text("target"), secret(place, each.text("source"))));
+        build.textMap("args")
+                .values()
+                .forEach(value ->
+                        project.variables().stored().refuseIn(value, place, "a build argument"));
         return new BuildDefinition(
                 place,
                 directory,
@@ -131,6 +135,7 @@ final class BuildReader {
                             + " must come from a file or an environment variable");
         }
         Optional<String> value = project.variables().find(secret.text("environment"));
+        project.variables().stored().refuseIn(value.orElse(""), place, "the build secret " + name);
         if (value.isEmpty()) {
             project.findings().unset().add(secret.text("environment"));
         }

@@ -4,11 +4,13 @@ import belt.core.BeltException;
 import belt.core.json.JsonObject;
 import belt.model.Dialect;
 import belt.model.ServiceName;
+import belt.model.preview.Blank;
 import belt.operations.applications.image.BuildDefinition;
 import belt.operations.workspace.invocation.RequestProblem;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -88,6 +90,11 @@ public record Compose(
                         .noneMatch(secret -> secret.text("source").equals(name));
     }
 
+    /// The files from which it has read variables, including those under `env_file`.
+    public Set<Path> variableFiles() {
+        return variableUse.files();
+    }
+
     /// The name that the files give the application; empty if they give none.
     public String name() {
         return content.text("name");
@@ -147,6 +154,23 @@ public record Compose(
                 builds,
                 others,
                 variableUse);
+    }
+
+    /// The notices, unless the project's stored secrets are not known yet and could change them.
+    public List<String> certainNotices() {
+        return variableUse.stored().isProvisional() ? List.of() : notices;
+    }
+
+    /// Sorted, so that the same files give the same request.
+    public List<Blank> blanks() {
+        return variableUse.blanks().stream()
+                .sorted(Comparator.comparing(Blank::key).thenComparing(Blank::text))
+                .toList();
+    }
+
+    /// The active services that have an `env_file`.
+    public List<String> servicesWithEnvFile() {
+        return services().stream().filter(key -> places.containsKey(key + "/env_file")).toList();
     }
 
     /// The names of the active services in the files.

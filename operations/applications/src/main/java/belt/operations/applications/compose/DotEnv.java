@@ -1,12 +1,21 @@
 package belt.operations.applications.compose;
 
 import belt.core.BeltException;
+import belt.core.yaml.Place;
+import belt.core.yaml.YamlNode.Scalar;
 import belt.core.yaml.YamlProblem;
+import belt.model.Dialect;
+import belt.model.preview.Blank;
 import belt.operations.workspace.file.OperatorFile;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -20,21 +29,29 @@ final class DotEnv {
     private static final Pattern NAME =
             Pattern.compile(
                     "(?:export\\s++)?([\\p{L}\\p{N}_.\\[\\]-]++)[ \\t\\r]*+(?:([=:])[ \\t\\r\\u00a0]*+|\\n|\\z)");
+    private static final Pattern VARIABLE = Pattern.compile("\\$[{A-Za-z_]");
     private static final Pattern ESCAPE = Pattern.compile("\\\\(0[0-3][0-7]{2}|[abfnrtv$\\\\])");
 
-    private final Path file;
+    private final String file;
     private final String text;
     private final Map<String, String> read = new LinkedHashMap<>();
+
+    /// The values in which a variable came to nothing, with their {@link Blank#text}.
+    private final Map<String, String> gapped = new LinkedHashMap<>();
+
+    /// The names whose values depend on other variables.
+    private final Set<String> derived = new HashSet<>();
+
     private final Variables variables;
     private int at;
 
-    private DotEnv(Path file, Variables known, Map<String, ? extends @Nullable Object> earlier) {
+    private DotEnv(
+            String file, String text, Variables known, Function<String, Optional<String>> earlier) {
         this.file = file;
-        this.text = OperatorFile.text(file);
+        this.text = text;
         this.variables =
                 known.orElse(name ->
-                                Optional.ofNullable(read.get(name))
-                                        .or(() -> Optional.ofNullable((String) earlier.get(name))))
+                                Optional.ofNullable(read.get(name)).or(() -> earlier.apply(name)))
                         .inFile();
     }
 
@@ -43,19 +60,110 @@ final class DotEnv {
     /// @throws BeltException.InvalidInput with the line of a mistake, but never its text, which may hold a secret
     static Map<String, String> read(
             Path file, Variables known, Map<String, ? extends @Nullable Object> earlier) {
-        var reader = new DotEnv(file, known, earlier);
-        while (reader.next(NOTHING).isPresent() && reader.at < reader.text.length()) {
-            MatchResult name =
-                    reader.next(NAME).orElseThrow(() -> reader.wrong("expected NAME=value"));
-            (name.group(2) == null
-                            ? known.find(name.group(1))
-                                    .or(() ->
-                                            Optional.ofNullable(
-                                                    (String) earlier.get(name.group(1))))
-                            : Optional.of(reader.value()))
-                    .ifPresent(value -> reader.read.put(name.group(1), value));
+        return parse(file, known, earlier).values();
+    }
+
+    static DotEnv parse(
+            Path file, Variables known, Map<String, ? extends @Nullable Object> earlier) {
+        return parse(
+                file.toString(),
+                OperatorFile.text(file),
+                known,
+                name -> Optional.ofNullable((String) earlier.get(name)));
+    }
+
+    /// Unlike Compose, this gives a value of several lines the same line ends whichever the file has.
+    static Map<String, String> readWithAnyLineEnds(Path file, Variables known) {
+        return parse(file.toString(), textWithAnyLineEnds(file), known, _ -> Optional.empty())
+                .values();
+    }
+
+    private static String textWithAnyLineEnds(Path file) {
+        return OperatorFile.text(file).replace("\r\n", "\n");
+    }
+
+    /// The values of each name before interpolation, in the file's order. A name alone has none.
+    static Map<String, List<Scalar>> definitions(Path file) {
+        var none = new Variables(Dialect.COMPOSE, Findings.none(), _ -> Optional.empty());
+        var reader =
+                new DotEnv(file.toString(), textWithAnyLineEnds(file), none, _ -> Optional.empty());
+        var definitions = new LinkedHashMap<String, List<Scalar>>();
+        int line = 1;
+        int counted = 0;
+        while (reader.hasNext()) {
+            for (; counted < reader.at; counted++) {
+                line += reader.text.charAt(counted) == '\n' ? 1 : 0;
+            }
+            MatchResult name = reader.name();
+            List<Scalar> values =
+                    definitions.computeIfAbsent(name.group(1), _ -> new ArrayList<>());
+            if (name.group(2) != null) {
+                values.add(
+                        new Scalar(
+                                new Place(file.toString(), line, 1),
+                                name.group(1),
+                                reader.value(),
+                                false,
+                                ""));
+            }
         }
-        return reader.read;
+        return definitions;
+    }
+
+    private boolean hasNext() {
+        return next(NOTHING).isPresent() && at < text.length();
+    }
+
+    private MatchResult name() {
+        return next(NAME).orElseThrow(() -> wrong("expected NAME=value"));
+    }
+
+    /// @param file its name in messages
+    static DotEnv parse(
+            String file, String text, Variables known, Function<String, Optional<String>> earlier) {
+        var reader = new DotEnv(file, text, known, earlier);
+        while (reader.hasNext()) {
+            MatchResult line = reader.name();
+            String name = line.group(1);
+            if (line.group(2) != null) {
+                reader.define(name, reader.value());
+            } else {
+                known.find(name)
+                        .or(() -> earlier.apply(name))
+                        .ifPresent(value -> {
+                            reader.read.put(name, value);
+                            reader.derived.add(name);
+                        });
+            }
+        }
+        return reader;
+    }
+
+    private void define(String name, String written) {
+        gapped.remove(name);
+        derived.remove(name);
+        if (VARIABLE.matcher(written.replace("$$", "")).find()) {
+            derived.add(name);
+            String withGaps = fill(written, Blank.GAP);
+            if (withGaps.contains(Blank.GAP)) {
+                gapped.put(name, withGaps);
+            }
+        }
+        read.put(name, fill(written, ""));
+    }
+
+    Map<String, String> values() {
+        return read;
+    }
+
+    boolean isDerived(String name) {
+        return derived.contains(name);
+    }
+
+    List<Blank> blanks() {
+        return gapped.entrySet().stream()
+                .map(each -> new Blank(each.getKey(), each.getValue()))
+                .toList();
     }
 
     private Optional<MatchResult> next(Pattern pattern) {
@@ -67,18 +175,19 @@ final class DotEnv {
         return Optional.of(matcher);
     }
 
+    /// Before interpolation.
     private String value() {
         if (text.startsWith("'", at)) {
-            return quoted('\'');
+            return quoted('\'').replace("$", "$$");
         }
         if (text.startsWith("\"", at)) {
-            return fill(ESCAPE.matcher(quoted('"')).replaceAll(DotEnv::unescaped));
+            return ESCAPE.matcher(quoted('"')).replaceAll(DotEnv::unescaped);
         }
         int end = text.indexOf('\n', at);
         String line = text.substring(at, end < 0 ? text.length() : end);
         at += line.length();
         int comment = line.indexOf(" #");
-        return fill((comment < 0 ? line : line.substring(0, comment)).stripTrailing());
+        return (comment < 0 ? line : line.substring(0, comment)).stripTrailing();
     }
 
     /// Only a backslash in front of the quote itself is taken away.
@@ -111,9 +220,9 @@ final class DotEnv {
                 });
     }
 
-    private String fill(String value) {
+    private String fill(String value, String gap) {
         try {
-            return variables.fill(value);
+            return variables.fill(value, gap);
         } catch (IllegalArgumentException e) {
             throw wrong(String.valueOf(e.getMessage()));
         }

@@ -9,6 +9,7 @@ import belt.core.yaml.YamlProblem;
 import belt.model.Dialect.Rule;
 import belt.model.FileKind;
 import belt.model.FileSpec;
+import belt.model.SecretReferences;
 import belt.operations.workspace.file.FileProblem;
 import belt.operations.workspace.invocation.Environment;
 import java.io.IOException;
@@ -19,6 +20,7 @@ import java.nio.file.Path;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -57,6 +59,15 @@ record FileConverter(Namespace names, FileKind kind, Environment environment) {
         if (content.length == 0) {
             labels.put(FileSpec.EMPTY, "true");
         }
+        String text = file.has("file") ? "" : new String(content, StandardCharsets.UTF_8);
+        if (!SecretReferences.in(text).isEmpty()) {
+            if (file.has("template_driver")) {
+                names.compose().variableUse().stored().refuseIn(text, place, "a template");
+            }
+            labels.put(
+                    SecretReferences.LABEL,
+                    String.join(",", new TreeSet<>(SecretReferences.in(text))));
+        }
         return new FileSpec(
                 kind,
                 names.name(section(), key),
@@ -72,11 +83,13 @@ record FileConverter(Namespace names, FileKind kind, Environment environment) {
         if (file.has("environment")) {
             String variable = file.text("environment");
             String value =
-                    environment
-                            .env()
-                            .getOrDefault(
-                                    variable,
-                                    names.compose().variables().apply(variable).orElse(null));
+                    names.compose()
+                            .variables()
+                            .apply(variable)
+                            .filter(text -> !SecretReferences.in(text).isEmpty())
+                            .or(() -> environment.deploymentVariable(variable))
+                            .or(() -> names.compose().variables().apply(variable))
+                            .orElse(null);
             if (value == null) {
                 throw new BeltException.InvalidInput(
                         YamlProblem.BAD_VALUE,

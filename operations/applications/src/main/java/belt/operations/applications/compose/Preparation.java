@@ -1,6 +1,7 @@
 package belt.operations.applications.compose;
 
 import belt.core.BeltException;
+import belt.core.yaml.YamlExpansion;
 import belt.core.yaml.YamlNode;
 import belt.core.yaml.YamlNode.Mapping;
 import belt.core.yaml.YamlNode.Pair;
@@ -8,8 +9,9 @@ import belt.core.yaml.YamlNode.Scalar;
 import belt.core.yaml.YamlNode.Sequence;
 import belt.core.yaml.YamlProblem;
 import belt.model.Dialect.Rule;
+import belt.model.preview.Blank;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -32,8 +34,10 @@ final class Preparation {
 
     private final Project project;
 
-    /// What an anchor names is prepared once, however many aliases there are.
-    private final IdentityHashMap<YamlNode, YamlNode> done = new IdentityHashMap<>();
+    private final YamlExpansion expansion = new YamlExpansion(this::scalar);
+
+    /// The prepared scalars into which a variable without a value was filled, with their {@link Blank#text}.
+    private final IdentityHashMap<YamlNode, String> gapped = new IdentityHashMap<>();
 
     Preparation(Project project) {
         this.project = project;
@@ -41,12 +45,7 @@ final class Preparation {
 
     /// The document without its extensions (`x-…`), whose content counts where it is referenced.
     YamlNode document(YamlNode root) {
-        if (!(root instanceof Mapping mapping)) {
-            return root;
-        }
-        List<Pair> kept =
-                mapping.pairs().stream().filter(pair -> !pair.name().startsWith("x-")).toList();
-        return of(new Mapping(mapping.place(), mapping.key(), kept));
+        return withBlanksNoted(expansion.document(root));
     }
 
     /// The keys of a prepared document that are tagged `!reset` or `!override`, and so cancel what files before it say.
@@ -89,58 +88,46 @@ final class Preparation {
     }
 
     YamlNode of(YamlNode node) {
-        YamlNode known = done.get(node);
-        if (known != null) {
-            return known;
+        return withBlanksNoted(expansion.of(node));
+    }
+
+    private YamlNode withBlanksNoted(YamlNode prepared) {
+        if (!gapped.isEmpty()) {
+            noteBlanks(prepared, Collections.newSetFromMap(new IdentityHashMap<>()));
         }
-        YamlNode made =
-                switch (node) {
-                    case Scalar scalar -> scalar(scalar);
-                    case Sequence list ->
-                            new Sequence(
-                                    list.place(),
-                                    list.key(),
-                                    list.items().stream().map(this::of).toList());
-                    case Mapping mapping ->
-                            new Mapping(mapping.place(), mapping.key(), merged(mapping));
-                };
-        done.put(node, made);
-        return made;
+        return prepared;
     }
 
-    private Pair pair(Pair pair) {
-        return new Pair(pair.key(), of(pair.value()), pair.tag());
-    }
-
-    /// The mapping's own keys, then those that it merges; of two the first.
-    private List<Pair> merged(Mapping mapping) {
-        var pairs = new ArrayList<Pair>();
-        var names = new HashSet<String>();
-        for (Pair pair : mapping.pairs()) {
-            if (!pair.merges()) {
-                names.add(pair.name());
-                pairs.add(pair(pair));
+    private void noteBlanks(YamlNode node, Set<YamlNode> visited) {
+        if (node instanceof Mapping mapping && visited.add(node)) {
+            for (Pair pair : mapping.pairs()) {
+                YamlNode value = pair.value();
+                noteBlanks(
+                        pair.name(),
+                        value instanceof Sequence list ? list.items() : List.of(value));
+                noteBlanks(value, visited);
             }
         }
-        for (Pair pair : mapping.pairs()) {
-            if (pair.merges()) {
-                merge(of(pair.value()), names, pairs);
-            }
-        }
-        return pairs;
     }
 
-    private static void merge(YamlNode source, Set<String> names, List<Pair> pairs) {
-        switch (source) {
-            case Mapping mapping ->
-                    mapping.pairs().stream()
-                            .filter(pair -> names.add(pair.name()))
-                            .forEach(pairs::add);
-            case Sequence list -> list.items().forEach(each -> merge(each, names, pairs));
-            case Scalar scalar ->
-                    throw scalar.bad(
-                            YamlProblem.BAD_VALUE,
-                            "the merge key << requires a mapping, not a string");
+    private void noteBlanks(String key, List<YamlNode> items) {
+        if (items.stream().noneMatch(gapped::containsKey)) {
+            return;
+        }
+        List<String> texts =
+                items.stream()
+                        .map(item ->
+                                gapped.getOrDefault(
+                                        item, item instanceof Scalar scalar ? scalar.text() : ""))
+                        .toList();
+        Set<Blank> blanks = project.findings().variableUse().blanks();
+        if (key.equals("environment")) {
+            texts.stream()
+                    .map(text -> text.split("=", 2))
+                    .filter(entry -> entry.length == 2 && entry[1].contains(Blank.GAP))
+                    .forEach(entry -> blanks.add(new Blank(entry[0], entry[1])));
+        } else {
+            blanks.add(new Blank(key, String.join(" ", texts)));
         }
     }
 
@@ -171,7 +158,12 @@ final class Preparation {
                         .places()
                         .put(BindConverter.pwdKey(filled.split(":", 2)[0]), scalar.where());
             }
-            return scalar.quoted(filled);
+            Scalar made = scalar.quoted(filled);
+            String withGaps = project.variables().fill(scalar.text(), Blank.GAP);
+            if (!withGaps.equals(filled)) {
+                gapped.put(made, withGaps);
+            }
+            return made;
         } catch (BeltException.InvalidInput e) {
             throw scalar.bad(e.code(), String.valueOf(e.getMessage()));
         } catch (IllegalArgumentException e) {

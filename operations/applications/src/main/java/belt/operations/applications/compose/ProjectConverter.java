@@ -6,6 +6,7 @@ import belt.model.Dialect.Rule;
 import belt.model.FileKind;
 import belt.model.FileSpec;
 import belt.model.NetworkSpec;
+import belt.model.SecretReferences;
 import belt.model.ServiceSpec;
 import belt.model.route.Route;
 import belt.operations.applications.bind.Bind;
@@ -26,8 +27,10 @@ import belt.operations.applications.stack.StackSpec;
 import belt.operations.applications.stack.merge.Ownership;
 import belt.operations.workspace.file.FileProblem;
 import belt.operations.workspace.invocation.Environment;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -69,9 +72,14 @@ public final class ProjectConverter {
                 compose.builds().isEmpty()
                         ? List.of()
                         : withheld.untracked(
-                                Stream.concat(
-                                        Stream.of(compose.directory().resolve(".env")),
-                                        compose.variableUse().files().stream()));
+                                Stream.of(
+                                                List.of(compose.directory().resolve(".env")),
+                                                compose.variableUse().files(),
+                                                environment
+                                                        .project()
+                                                        .map(project -> project.variables().files())
+                                                        .orElse(List.of()))
+                                        .flatMap(Collection::stream));
         var variables = new VariableFiles(untracked, compose.variableUse().names()::contains);
         this.sources =
                 compose.dialect().has(Rule.PORTABLE_BUILD_DIGESTS)
@@ -97,6 +105,10 @@ public final class ProjectConverter {
                         .filter(secret -> secret.has("file"))
                         .map(secret -> Path.of(secret.text("file")))
                         .toList(),
+                environment
+                        .project()
+                        .map(project -> project.variables().foreignFiles().keySet())
+                        .orElse(Set.of()),
                 Stream.of(compose.section("services"), compose.inactive())
                         .flatMap(services -> services.values().stream())
                         .flatMap(service -> service.objects("volumes").stream())
@@ -128,7 +140,32 @@ public final class ProjectConverter {
         return new StackSpec(stack.name(), stack.networks(), stack.files(), all, stack.source());
     }
 
+    /// The files that the stack uses as secrets and configs, or mounts.
+    private List<Path> namedFiles(Environment environment) {
+        var named = new ArrayList<Path>();
+        for (FileKind kind : FileKind.values()) {
+            var converter = new FileConverter(names, kind, environment);
+            compose.section(converter.section())
+                    .forEach((key, file) -> {
+                        if (file.has("file")
+                                && (!compose.dialect().has(Rule.LENIENT_FILES)
+                                        || converter.isUsed(key)
+                                        || compose.isBuildSecret(key))) {
+                            named.add(Path.of(file.text("file")));
+                        }
+                    });
+        }
+        compose.section("services").values().stream()
+                .flatMap(service -> service.objects("volumes").stream())
+                .filter(mount -> mount.text("type").equals("bind"))
+                .forEach(mount -> named.add(Path.of(mount.text("source"))));
+        return named;
+    }
+
     private StackSpec convert(Environment environment) {
+        environment
+                .project()
+                .ifPresent(project -> project.requireOwnFiles(namedFiles(environment)));
         for (FileKind kind : FileKind.values()) {
             var converter = new FileConverter(names, kind, environment);
             compose.section(converter.section())
@@ -143,6 +180,7 @@ public final class ProjectConverter {
                             ObjectName.service(job.name()),
                             compose.place("volumes", volume) + ": backup job " + job.name());
                 });
+
         notices.addAll(backups.notices());
         if (compose.dialect().has(Rule.BRIDGE_BY_DEFAULT)) {
             notices.addAll(DockerRanges.notices(services.values(), networks.values()));
@@ -168,6 +206,30 @@ public final class ProjectConverter {
                                 .toList(),
                         List.copyOf(notices),
                         Ownership.WHOLE));
+    }
+
+    /// Marks a service whose files have references. The proxy, which reads the files of routes, does not resolve them.
+    private ServiceSpec withStoredSecrets(ServiceSpec spec) {
+        ServiceSpec marked = spec;
+        for (FileSpec file : files.values()) {
+            if (!file.labels().containsKey(SecretReferences.LABEL)) {
+                continue;
+            }
+            if (spec.settings().routeFiles(file.kind()).anyMatch(file.name()::equals)) {
+                compose.variableUse()
+                        .stored()
+                        .refuseIn(
+                                new String(file.content().toArray(), StandardCharsets.UTF_8),
+                                places.getOrDefault(ObjectName.service(spec.name()), spec.name()),
+                                "a route");
+            }
+            if (spec.container().files().anyMatch(each -> each.name().equals(file.name()))) {
+                var labels = new HashMap<>(spec.container().labels());
+                labels.put(SecretReferences.LABEL, "files");
+                marked = spec.changeContainer(container -> container.labels(labels));
+            }
+        }
+        return marked;
     }
 
     /// A mistake in a service that is not deployed must not stop the others, so such a service has no routes.
@@ -247,7 +309,10 @@ public final class ProjectConverter {
         BuildKeys.findPolicy(service).ifPresent(policy -> pulls.put(name, policy));
 
         converter.networkKeys().forEach(this::addNetwork);
-        services.put(name, ProjectPorts.closeIfInternal(spec, this::isInternal, notices::add));
+        services.put(
+                name,
+                ProjectPorts.closeIfInternal(
+                        withStoredSecrets(spec), this::isInternal, notices::add));
     }
 
     private boolean isInternal(String network) {

@@ -1,8 +1,12 @@
 package belt.operations.applications.compose;
 
 import belt.core.BeltException;
+import belt.core.ByteSize;
+import belt.core.LimitedInput;
 import belt.model.Dialect;
 import belt.model.Dialect.Rule;
+import belt.operations.workspace.invocation.Environment;
+import belt.operations.workspace.state.SecretWords;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -35,14 +39,49 @@ final class Variables {
         this.values = values;
     }
 
+    /// Those of the shell and the cluster file. The latter may be built from stored secrets.
+    static Variables of(Dialect dialect, Findings findings, Environment environment) {
+        StoredNames stored = findings.variableUse().stored();
+        Function<String, Optional<String>> declared =
+                environment.deploymentVariables(name -> stored.find(name, Optional.empty()));
+        return new Variables(
+                dialect,
+                findings,
+                name -> {
+                    try {
+                        return declared.apply(name);
+                    } catch (BeltException.InvalidInput e) {
+                        // The cluster may have this variable, or the one that its value lacks.
+                        if (e.code() == ComposeProblem.VARIABLE
+                                && (stored.has(name) || stored.assume(name))) {
+                            return Optional.empty();
+                        }
+                        throw e;
+                    }
+                });
+    }
+
     Optional<String> find(String name) {
         findings.variableUse().names().add(name);
-        return values.apply(name);
+        return stored().find(name, values.apply(name));
+    }
+
+    /// For a variable without which the files cannot be deployed.
+    Optional<String> findRequired(String name) {
+        Optional<String> value = find(name);
+        return value.filter(text -> !text.isEmpty()).isEmpty() && stored().assume(name)
+                ? find(name)
+                : value;
+    }
+
+    StoredNames stored() {
+        return findings.variableUse().stored();
     }
 
     /// These, and behind them others, which may change.
     Variables orElse(Function<String, Optional<String>> others) {
-        return new Variables(dialect, findings, name -> find(name).or(() -> others.apply(name)));
+        return new Variables(
+                dialect, findings, name -> values.apply(name).or(() -> others.apply(name)));
     }
 
     /// These, and behind them those of files such as `.env`, the last of which wins.
@@ -76,6 +115,11 @@ final class Variables {
     /// @throws BeltException.InvalidInput if a variable is missing that must be there
     /// @throws IllegalArgumentException with what is wrong with the text
     String fill(String text) {
+        return fill(text, "");
+    }
+
+    /// @param gap stands for each variable that comes to nothing, unless an empty default or `+` says that it is optional
+    String fill(String text, String gap) {
         int dollar = text.indexOf('$');
         if (dollar < 0) {
             return text;
@@ -90,40 +134,46 @@ final class Variables {
                 at = dollar + 2;
             } else if (next == '{') {
                 int end = closing(text, dollar + 2);
-                filled.append(braced(text.substring(dollar + 2, end)));
+                filled.append(braced(text.substring(dollar + 2, end), gap));
                 at = end + 1;
             } else {
                 int end = nameEnd(text, dollar + 1);
-                filled.append(end == dollar + 1 ? "$" : plain(text.substring(dollar + 1, end)));
+                filled.append(
+                        end == dollar + 1 ? "$" : plain(text.substring(dollar + 1, end), gap));
                 at = end;
+            }
+            if (filled.length() > LimitedInput.DEFINITION_BYTES) {
+                throw new IllegalArgumentException(
+                        "the value is larger than the limit of "
+                                + new ByteSize(LimitedInput.DEFINITION_BYTES));
             }
             dollar = text.indexOf('$', at);
         }
         return filled.append(text, at, text.length()).toString();
     }
 
-    private String plain(String name) {
+    private String plain(String name, String gap) {
         String value = find(name).orElse(null);
         if (value == null) {
             findings.unset().add(name);
-            return "";
         }
-        return value;
+        return value == null || value.isEmpty() ? gap : value;
     }
 
-    private String braced(String inside) {
+    private String braced(String inside, String gap) {
         int end = nameEnd(inside, 0);
         String name = inside.substring(0, end);
         if (name.isEmpty()) {
             throw new IllegalArgumentException("missing variable name after ${: " + FORM);
         }
         if (end == inside.length()) {
-            return plain(name);
+            return plain(name, gap);
         }
         boolean colon = inside.charAt(end) == ':';
         int sign = colon ? end + 1 : end;
         String word = sign < inside.length() ? inside.substring(sign + 1) : "";
-        String value = find(name).orElse(null);
+        String value =
+                (inside.startsWith("?", sign) ? findRequired(name) : find(name)).orElse(null);
         if (value == null
                 && name.equals("COMPOSE_PROJECT_NAME")) { // which docker compose would set itself
             findings.unset().add(name);
@@ -132,9 +182,11 @@ final class Variables {
             findings.unlikeStack().add("${" + name + "…}");
         }
         boolean there = value != null && !(colon && value.isEmpty());
+        String own = value == null || value.isEmpty() ? gap : value;
         return switch (sign < inside.length() ? inside.charAt(sign) : ' ') {
-            case '-' -> there ? String.valueOf(value) : fill(word);
-            case '+' -> there ? fill(word) : "";
+            case '-' -> !there ? fill(word, gap) : word.isEmpty() ? String.valueOf(value) : own;
+            // Without its password, a server may admit everybody.
+            case '+' -> there ? fill(word, gap) : SecretWords.isSecret(name) ? gap : "";
             case '?' -> {
                 if (!there) {
                     throw new BeltException.InvalidInput(
@@ -144,7 +196,7 @@ final class Variables {
                                     + (value == null ? " is not set" : " is empty")
                                     + (word.isEmpty() ? "" : ": " + word));
                 }
-                yield String.valueOf(value);
+                yield own;
             }
             default ->
                     throw new IllegalArgumentException(

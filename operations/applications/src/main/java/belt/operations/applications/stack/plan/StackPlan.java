@@ -174,11 +174,13 @@ public record StackPlan(String stack, List<StackStep> steps) implements Plan<Sta
         return steps.stream()
                 .flatMap(step ->
                         switch (step) {
-                            case ReleaseStep.RecordRelease release -> Stream.of(release.seen());
-                            case ReleaseStep.RestoreRelease release -> Stream.of(release.seen());
-                            default -> Stream.<ReleaseState>empty();
+                            case ReleaseStep.RecordRelease release ->
+                                    Stream.of(release.seen().basis());
+                            case ReleaseStep.RestoreRelease release ->
+                                    Stream.of(release.seen().basis());
+                            case SecretStep.TakeTurn turn -> Stream.of(turn.basis());
+                            default -> Stream.<DeploymentRequest.Basis>empty();
                         })
-                .map(ReleaseState::basis)
                 .findFirst();
     }
 
