@@ -32,12 +32,16 @@ def create_release(version: str) -> None:
     _write_checksum(target)
 
 
-def create_broken(version: str) -> None:
-    script = b"#!/bin/sh\nexit 2\n"
-    entry = tarfile.TarInfo("bin/beltd")
-    entry.size, entry.mode = len(script), 0o755
+def create_small(version: str, starts: bool) -> None:
+    """Only simulated workers can run it."""
+    with tarfile.open(original(), "r|gz") as source:
+        setup = source.extractfile(next(entry for entry in source if entry.name == "SETUP")).read()
+    script = b"#!/bin/sh\nexec java belt.daemon.Beltd\n" if starts else b"#!/bin/sh\nexit 2\n"
     with _open(version) as target:
-        target.addfile(entry, io.BytesIO(script))
+        for name, content in ("SETUP", setup), ("bin/beltd", script):
+            entry = tarfile.TarInfo(name)
+            entry.size, entry.mode = len(content), 0o755
+            target.addfile(entry, io.BytesIO(content))
     _write_checksum(target)
 
 

@@ -14,7 +14,7 @@ import bundles
 import catalog
 
 PARTLY_FAILED = 9
-NEXT_VERSION, BROKEN_VERSION = "9.0.0", "9.0.1"
+NEXT_VERSION, BROKEN_VERSION, SMALL_VERSION = "9.0.0", "9.0.1", "9.0.2"
 UP = "up --accept-risk cost,data-loss"
 
 CLUSTER = """cluster: site
@@ -163,16 +163,20 @@ class Life:
     def upgrade(self) -> None:
         self.step(f"manager upgrade --version {NEXT_VERSION}", 0, name="manager upgrade")
         self.require_ready("the managers' upgrade")
-        self.step(f"upgrade -p 64 --version {NEXT_VERSION}", PARTLY_FAILED, name="upgrade")
+        self.upgrade_workers("upgrade", NEXT_VERSION)
         self.require_output("upgrade", r"manager\d +is up to date", self.managers)
+
+    def upgrade_workers(self, command: str, version: str) -> None:
+        result = self.step(f"{command} -p 64 --version {version}", PARTLY_FAILED, name="upgrade")
+        self.require(result.ssh_commands == 0 and result.machines <= self.managers, f"the upgrade contacted {result.machines} machines")
         versions = bed.farm()["versions"]
-        self.require(versions == {NEXT_VERSION: self.healthy()}, f"the workers run {versions} after the upgrade")
+        self.require(versions == {version: self.healthy()}, f"the workers run {versions} after the upgrade")
         self.require_ready("the upgrade")
 
     def upgrade_to_broken_daemon(self) -> None:
-        bundles.create_broken(BROKEN_VERSION)
+        bundles.create_small(BROKEN_VERSION, starts=False)
         before = bed.farm()["versions"]
-        self.step(f"upgrade -p 64 --version {BROKEN_VERSION} sim*", 1, PARTLY_FAILED, name="upgrade to a broken daemon")
+        self.step(f"node upgrade -p 64 --version {BROKEN_VERSION}", PARTLY_FAILED, name="upgrade to a broken daemon")
         after = bed.farm()
         print(f"{after['failedStarts']} of {self.workers} workers received the broken daemon")
         self.require(1 <= after["failedStarts"] <= max(1, self.workers // 100), "the broken daemon reached no worker, or more than 1%")
@@ -218,6 +222,8 @@ def quick(life: Life) -> None:
     life.read_logs()
     life.tune()
     life.upgrade_to_broken_daemon()
+    bundles.create_small(SMALL_VERSION, starts=True)
+    life.upgrade_workers("node upgrade --canary 16", SMALL_VERSION)
     life.halve()
     for name, after in life.everyday_commands().items():
         before = large[name]

@@ -45,6 +45,7 @@ final class NodePlanner {
                                     NodePaths.CONFIG_DIR,
                                     NodePaths.NODE_CERTIFICATE,
                                     NodePaths.REPLACED,
+                                    NodePaths.ON_TRIAL,
                                     NodePaths.SUPERVISE,
                                     NodePaths.SYSCTL_DIR,
                                     NodePaths.SYSCTL_OFF,
@@ -271,7 +272,9 @@ final class NodePlanner {
         String config = renderer.render(config());
         boolean edited = differs(NodePaths.CONFIG, config, 0644);
         // another configuration may be one that the installed version cannot read
-        NodeBundle bundle = edited ? offered : installedOr(offered);
+        boolean keeps = !edited && spec.software().bundles().keepsInstalled();
+        boolean endsTrial = !keeps && facts.files().containsKey(NodePaths.ON_TRIAL);
+        NodeBundle bundle = installedOr(offered, keeps);
         boolean installs = !bundle.sha256().equals(facts.beltd().bundles().get(bundle.version()));
         Optional<String> fallback = keepFallback(bundle, installs);
         if (installs) {
@@ -282,7 +285,7 @@ final class NodePlanner {
             Glibc.require(spec.name(), facts.system().glibc(), bundle.glibc());
             installDnsmasq();
         }
-        if (!facts.beltd().current().equals(bundle.version())) {
+        if (endsTrial || !facts.beltd().current().equals(bundle.version())) {
             steps.add(new Step.Link(NodePaths.CURRENT, bundle.version()));
         }
         file(NodePaths.CONFIG, config, 0644);
@@ -306,7 +309,7 @@ final class NodePlanner {
                 keepsTls && facts.beltd().applied().equals(atFirstBoot)
                         ? atFirstBoot
                         : Sha256.ofText(bundle.sha256() + config + tls + unit),
-                edited);
+                edited || endsTrial);
         if (fallback.isPresent()) {
             if (!steps.contains(beltd.awaitAnswer())) {
                 steps.add(beltd.awaitAnswer());
@@ -325,10 +328,14 @@ final class NodePlanner {
         }
     }
 
-    private NodeBundle installedOr(NodeBundle offered) {
+    /// A worker that has upgraded itself may have the offered build under another name.
+    private NodeBundle installedOr(NodeBundle offered, boolean keeps) {
         String current = facts.beltd().current();
         String sha256 = facts.beltd().bundles().get(current);
-        return sha256 != null && spec.software().bundles().keepsInstalled()
+        return sha256 != null
+                        && (keeps
+                                || (sha256.equals(offered.sha256())
+                                        && current.startsWith(offered.version())))
                 ? new NodeBundle(offered.archive(), sha256, current, offered.arch())
                 : offered;
     }
@@ -474,7 +481,7 @@ final class NodePlanner {
         return fact == null ? "" : fact.sha256();
     }
 
-    /// @param edited whether the machine had another configuration, from belt or edited by hand
+    /// @param edited whether the daemon has another configuration, from belt or edited by hand, or is on trial
     private void startBeltd(String applied, boolean edited) {
         boolean runs = facts.beltd().running();
         boolean asWanted =

@@ -11,6 +11,7 @@ public sealed interface Message
                 RoleMessage,
                 LogMessage,
                 KernelMessage,
+                UpgradeMessage,
                 NetworkMessage,
                 AttachmentMessage,
                 ImageMessage,

@@ -99,6 +99,8 @@ public final class MessageCodec {
                     entry(65, SessionMessage.Warnings.class),
                     entry(97, KernelMessage.Tune.class),
                     entry(98, KernelMessage.Troubles.class),
+                    entry(120, UpgradeMessage.Orders.class),
+                    entry(121, UpgradeMessage.Report.class),
                     entry(90, SessionMessage.Query.class),
                     entry(91, SessionMessage.QueryReply.class),
                     entry(114, SessionMessage.Adopt.class),

@@ -210,6 +210,10 @@ public final class ClusterClient implements AutoCloseable {
         return new DrainClient(api);
     }
 
+    public UpgradeClient upgrades() {
+        return new UpgradeClient(api);
+    }
+
     public NodeClient nodes() {
         return new NodeClient(api);
     }

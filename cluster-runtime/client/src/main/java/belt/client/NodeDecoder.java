@@ -99,7 +99,8 @@ final class NodeDecoder {
                 false,
                 "",
                 json.text("BeltSSHHostKey"),
-                conditions(json));
+                conditions(json),
+                null);
     }
 
     /// Leaves out the kinds that only a newer manager knows.

@@ -20,6 +20,7 @@ import belt.control.scheduler.Scheduler;
 import belt.control.slot.ImagePreparer;
 import belt.control.slot.Replacements;
 import belt.control.slot.TaskMoves;
+import belt.control.upgrade.WorkerUpgrades;
 import belt.core.Loop;
 import belt.model.Node;
 import belt.model.ServiceId;
@@ -111,6 +112,7 @@ public final class ControlLoops implements AutoCloseable {
                         outbox -> new Reaper(outbox, clock, TaskCapacity.ofThisHeap())),
                 driver(store, proposer, clock, outbox -> new ConstraintEnforcer(outbox, clock)),
                 driver(store, proposer, clock, outbox -> new Drains(outbox, clock)),
+                driver(store, proposer, clock, outbox -> new WorkerUpgrades(outbox, clock)),
                 driver(store, proposer, clock, outbox -> new JobSchedules(outbox, clock)),
                 driver(store, proposer, clock, outbox -> new VolumeHandovers(outbox, clock)),
                 driver(store, proposer, clock, outbox -> new VolumeRecoveries(outbox, clock)),

@@ -20,6 +20,9 @@ public final class Beltd {
     static final int BAD_CONFIGURATION = 2;
     static final int STATE_UNUSABLE = 3;
 
+    /// The status after SIGTERM: supervisors start beltd again, and report no failure.
+    static final int UPGRADING = 143;
+
     private static final String USAGE =
             """
             usage: beltd [--config FILE]     run the node daemon; FILE is /etc/belt/beltd.yaml unless given

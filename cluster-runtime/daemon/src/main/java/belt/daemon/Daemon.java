@@ -1,7 +1,10 @@
 package belt.daemon;
 
+import belt.agent.upgrade.Installation;
+import belt.agent.upgrade.LocalInstallation;
 import belt.core.BeltException;
 import belt.core.Loop;
+import belt.daemon.config.BuildVersion;
 import belt.daemon.config.DaemonConfig;
 import belt.daemon.config.DaemonProblem;
 import belt.daemon.config.OwnAddresses;
@@ -27,6 +30,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
@@ -139,12 +143,19 @@ public final class Daemon implements AutoCloseable {
                 });
         Thread.ofPlatform().name("carrier watch").daemon().start(new CarrierWatch(CARRIER_CHECK));
         SocketGroup.ensure();
+        Optional<Installation> installation =
+                BuildVersion.findHome()
+                        .filter(_ -> config.isInstalled())
+                        .flatMap(home ->
+                                LocalInstallation.find(
+                                        Path.of("/"), home, () -> ended.complete(Beltd.UPGRADING)));
         Daemon daemon;
         try (var _ = StartupWatch.begin(SLOW_START, LOG::warn)) {
             daemon =
                     new Daemon(
                             config,
-                            (addresses, identity) -> new LocalRuntime(addresses, identity, true),
+                            (addresses, identity) ->
+                                    new LocalRuntime(addresses, identity, true, installation),
                             why -> fail(why, ended),
                             UnaryOperator.identity(),
                             Clock.systemUTC());

@@ -22,6 +22,7 @@ import belt.agent.task.Executor;
 import belt.agent.task.RuntimeExecutor;
 import belt.agent.task.StartLimiter;
 import belt.agent.timer.SharedTimer;
+import belt.agent.upgrade.Installation;
 import belt.agent.usage.DiskMeter;
 import belt.agent.usage.HostCounters;
 import belt.agent.usage.MachineMeter;
@@ -119,6 +120,7 @@ final class LocalRuntime implements NodeHost {
     private volatile Link link = new Link("", 0, "");
     private final NodeDescriber describer;
     private final WorkChecks checks;
+    private final Optional<Installation> installation;
     private final List<Runnable> toClose = new CopyOnWriteArrayList<>();
     private volatile List<Loop> processLoops = List.of();
     private volatile Runnable onChange = () -> {};
@@ -126,6 +128,15 @@ final class LocalRuntime implements NodeHost {
 
     /// @param onNetworks whether to take part in the cluster's networks, which changes the host's kernel
     LocalRuntime(OwnAddresses addresses, CurrentIdentity identity, boolean onNetworks) {
+        this(addresses, identity, onNetworks, Optional.empty());
+    }
+
+    LocalRuntime(
+            OwnAddresses addresses,
+            CurrentIdentity identity,
+            boolean onNetworks,
+            Optional<Installation> installation) {
+        this.installation = installation;
         DaemonConfig config = addresses.config();
         this.addresses = addresses;
         this.cloudAddress = new CloudAddress(config.location().publicAddress(), config.labels());
@@ -545,6 +556,11 @@ final class LocalRuntime implements NodeHost {
     @Override
     public Optional<Path> kernelRoot() {
         return addresses.config().isInstalled() ? Optional.of(Path.of("/")) : Optional.empty();
+    }
+
+    @Override
+    public Optional<Installation> installation() {
+        return installation;
     }
 
     @Override

@@ -1,10 +1,12 @@
 package belt.model;
 
+import belt.model.upgrade.NodeBuild;
 import java.security.cert.X509Certificate;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// What a node reports about itself when it connects.
 ///
@@ -25,6 +27,7 @@ import java.util.stream.Stream;
 /// @param publicIpv6 the IPv6 address at which visitors reach it; empty if it has none
 /// @param sshHostKey the public SSH host key that replaced the one from its user data when it joined; otherwise empty
 /// @param conditions the jobs that it cannot do now, in the order of their kinds
+/// @param build null from a beltd that knows no {@link #UPGRADES}
 public record NodeDescription(
         String hostname,
         Platform platform,
@@ -42,7 +45,8 @@ public record NodeDescription(
         boolean shuttingDown,
         String publicIpv6,
         String sshHostKey,
-        List<NodeCondition> conditions) {
+        List<NodeCondition> conditions,
+        @Nullable NodeBuild build) {
 
     /// The node supports the cluster's networks: it stores them as a manager, and attaches tasks to them as a worker.
     public static final String NETWORKS = "networks";
@@ -61,6 +65,9 @@ public record NodeDescription(
 
     /// The node follows the cluster's kernel settings, and distributes them as the leader.
     public static final String KERNEL_SETTINGS = "kernel-settings";
+
+    /// The node runs upgrades of workers as the leader, and serves their bundles as a manager.
+    public static final String UPGRADES = "upgrades";
 
     /// The node has no usable restic, and its package manager cannot supply one.
     public static final String LACKS_RESTIC = "lacks-restic";
@@ -107,7 +114,8 @@ public record NodeDescription(
                 false,
                 "",
                 "",
-                List.of());
+                List.of(),
+                null);
     }
 
     /// A node that reports no routes.
@@ -151,7 +159,8 @@ public record NodeDescription(
                 shuttingDown,
                 publicIpv6,
                 sshHostKey,
-                conditions);
+                conditions,
+                build);
     }
 
     public NodeDescription withFeature(String feature) {
@@ -172,7 +181,8 @@ public record NodeDescription(
                 shuttingDown,
                 publicIpv6,
                 sshHostKey,
-                conditions);
+                conditions,
+                build);
     }
 
     public NodeDescription withTunnelKey(String other) {
@@ -193,7 +203,8 @@ public record NodeDescription(
                 shuttingDown,
                 publicIpv6,
                 sshHostKey,
-                conditions);
+                conditions,
+                build);
     }
 
     public NodeDescription withLink(Location location, int linkMtu) {
@@ -214,7 +225,8 @@ public record NodeDescription(
                 shuttingDown,
                 publicIpv6,
                 sshHostKey,
-                conditions);
+                conditions,
+                build);
     }
 
     public NodeDescription withShuttingDown(boolean other) {
@@ -235,7 +247,8 @@ public record NodeDescription(
                 other,
                 publicIpv6,
                 sshHostKey,
-                conditions);
+                conditions,
+                build);
     }
 
     public NodeDescription withPublicIpv6(String other) {
@@ -256,7 +269,8 @@ public record NodeDescription(
                 shuttingDown,
                 other,
                 sshHostKey,
-                conditions);
+                conditions,
+                build);
     }
 
     public NodeDescription withSshHostKey(String other) {
@@ -277,7 +291,8 @@ public record NodeDescription(
                 shuttingDown,
                 publicIpv6,
                 other,
-                conditions);
+                conditions,
+                build);
     }
 
     public NodeDescription withConditions(List<NodeCondition> other) {
@@ -298,7 +313,38 @@ public record NodeDescription(
                 shuttingDown,
                 publicIpv6,
                 sshHostKey,
+                other,
+                build);
+    }
+
+    public NodeDescription withBuild(NodeBuild other) {
+        return new NodeDescription(
+                hostname,
+                platform,
+                resources,
+                engine,
+                tls,
+                beltVersion,
+                features,
+                routes,
+                dataPath,
+                tunnelKey,
+                site,
+                publicAddress,
+                mtu,
+                shuttingDown,
+                publicIpv6,
+                sshHostKey,
+                conditions,
                 other);
+    }
+
+    public NodeBuild installed() {
+        return build == null ? NodeBuild.NONE : build;
+    }
+
+    public boolean knowsUpgrades() {
+        return features.contains(UPGRADES);
     }
 
     /// Completes the description from a beltd that has just started and is still waiting for its engine. Without the engine's earlier
@@ -332,7 +378,8 @@ public record NodeDescription(
                 shuttingDown,
                 publicIpv6,
                 sshHostKey,
-                conditions);
+                conditions,
+                build);
     }
 
     /// Its site and its public address.
@@ -373,7 +420,8 @@ public record NodeDescription(
                 shuttingDown,
                 publicIpv6,
                 sshHostKey,
-                conditions);
+                conditions,
+                build);
     }
 
     public boolean knowsRegistryImages() {

@@ -47,18 +47,23 @@ final class DownloadHandler {
     }
 
     /// Takes over a channel after its TLS handshake.
-    void serve(Channel channel) {
+    void serve(Channel channel, boolean member) {
         channel.pipeline()
                 .addLast(
                         new HttpServerCodec(),
                         new WriteTimeoutHandler(STALLED_SECONDS),
                         new ChunkedWriteHandler(),
-                        new Answer());
+                        new Answer(member));
     }
 
     /// One request per connection.
     private final class Answer extends SimpleChannelInboundHandler<HttpObject> {
+        private final boolean member;
         private boolean asked;
+
+        Answer(boolean member) {
+            this.member = member;
+        }
 
         @Override
         protected void channelRead0(ChannelHandlerContext context, HttpObject message) {
@@ -80,7 +85,10 @@ final class DownloadHandler {
                 var address = (InetSocketAddress) context.channel().remoteAddress();
                 var asking =
                         new Downloads.Request(
-                                request.uri(), bearer, address.getAddress().getHostAddress());
+                                request.uri(),
+                                bearer,
+                                address.getAddress().getHostAddress(),
+                                member);
                 Thread.ofVirtual().name("download").start(() -> find(context, asking));
             }
         }

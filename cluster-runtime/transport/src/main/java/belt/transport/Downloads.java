@@ -4,8 +4,7 @@ import belt.core.Secret;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/// Files for machines that are not nodes yet: they cannot speak the frame protocol, but HTTPS. Clients present no
-/// certificate; which credential they need is up to the implementation.
+/// Files over HTTPS, which also machines speak that are not nodes yet. Which credential a client needs is up to the implementation.
 @FunctionalInterface
 public interface Downloads {
     /// No files: clients that request HTTP are rejected in the handshake.
@@ -16,7 +15,8 @@ public interface Downloads {
     /// @param path from its first slash on, with the query
     /// @param bearer the credential; empty text if there was none
     /// @param host the client's address
-    record Request(String path, Secret bearer, String host) {}
+    /// @param member whether it has presented the certificate of a node
+    record Request(String path, Secret bearer, String host, boolean member) {}
 
     /// Where the client gets the file.
     sealed interface Source {}

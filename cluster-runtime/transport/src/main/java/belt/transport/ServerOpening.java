@@ -28,10 +28,6 @@ final class ServerOpening implements StreamHandler.Opening {
 
     @Override
     public void secured(NettyStream stream, SslHandler ssl) {
-        if (ApplicationProtocolNames.HTTP_1_1.equals(ssl.applicationProtocol())) {
-            downloads.serve(stream.handOver());
-            return;
-        }
         Member member;
         try {
             var chain = chain(ssl);
@@ -41,7 +37,11 @@ final class ServerOpening implements StreamHandler.Opening {
             stream.turnAway(AcceptFrame.refused(e.code(), e.getMessage()));
             return;
         }
-        open(stream, member);
+        if (ApplicationProtocolNames.HTTP_1_1.equals(ssl.applicationProtocol())) {
+            downloads.serve(stream.handOver(), member != null);
+        } else {
+            open(stream, member);
+        }
     }
 
     private static void open(NettyStream stream, @Nullable Member member) {

@@ -17,7 +17,7 @@ import javax.net.ssl.X509ExtendedKeyManager;
 import javax.net.ssl.X509ExtendedTrustManager;
 
 /// The TLS of the streams: version 1.3 only, without host name checks. A client that requests HTTP by ALPN gets it if the
-/// server has downloads; nodes never do.
+/// server has downloads.
 final class StreamTls {
     /// No session is ever resumed, and 0 would mean no limit.
     private static final int CACHED_SESSIONS = 1;

@@ -16,7 +16,7 @@ import java.util.zip.GZIPInputStream;
 /// The files of the real node bundles, which simulated machines report as installed. Thread-safe.
 final class BundleContents {
     /// @param checksums the output of `sha256sum` for all files
-    /// @param files the content of the start script and of belt's own jars
+    /// @param files the content of the start script, of belt's own jars and of the files that identify the build
     record Contents(String checksums, Map<String, byte[]> files) {
         /// A start script that does not run Java stands for a broken release.
         boolean canStart() {
@@ -71,7 +71,7 @@ final class BundleContents {
                         .append("  ./")
                         .append(next.get())
                         .append('\n');
-                if (next.get().matches("bin/beltd|lib/commit|lib/belt.*\\.jar")) {
+                if (next.get().matches("SETUP|bin/beltd|lib/commit|lib/belt.*\\.jar")) {
                     files.put(next.get(), content);
                 }
             }

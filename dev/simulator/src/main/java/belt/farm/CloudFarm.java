@@ -6,6 +6,7 @@ import belt.daemon.NativeCrypto;
 import belt.farm.HttpConnection.Request;
 import belt.farm.HttpConnection.Response;
 import belt.linux.Command;
+import belt.model.upgrade.NodeBuild;
 import belt.transport.EventLoops;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -229,6 +230,13 @@ final class CloudFarm implements FarmSshd.Machines {
                 new SimulatedBeltd(
                         machine,
                         machine.linkedVersion + "+" + bundle.text("lib/commit").strip(),
+                        Optional.of(
+                                new SimulatedInstallation(
+                                        machine,
+                                        NodeBuild.of(
+                                                machine.bundles.getOrDefault(
+                                                        machine.linkedVersion, ""),
+                                                bundle.text("SETUP").strip()))),
                         loops);
         daemons.put(machine, daemon);
         return Optional.of(() -> {

@@ -1,5 +1,6 @@
 package belt.farm;
 
+import belt.agent.upgrade.Installation;
 import belt.daemon.TlsFacts;
 import belt.daemon.config.ConfigFile;
 import belt.daemon.config.DaemonConfig;
@@ -29,14 +30,22 @@ final class SimulatedBeltd {
     private final TicketedJoin joining;
     private final ServerSocketChannel socket;
 
-    SimulatedBeltd(SimulatedMachine machine, String version, EventLoops loops)
+    SimulatedBeltd(
+            SimulatedMachine machine,
+            String version,
+            Optional<Installation> installation,
+            EventLoops loops)
             throws IOException, InterruptedException {
         DaemonConfig config = config(machine.disk);
         var addresses = new OwnAddresses(config, new Interfaces(machine));
         var identity = new CurrentIdentity();
         var runtime =
                 new SimulatedRuntime(
-                        addresses, version, new TlsFacts(identity), machine.disk.root());
+                        addresses,
+                        version,
+                        new TlsFacts(identity),
+                        machine.disk.root(),
+                        installation);
         node =
                 new ClusterNode(
                         addresses,

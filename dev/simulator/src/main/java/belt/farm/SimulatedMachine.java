@@ -30,6 +30,7 @@ final class SimulatedMachine {
 
     volatile String name = "localhost";
     volatile String linkedVersion = "";
+    volatile SimulatedInstallation.Trial trial = SimulatedInstallation.Trial.NONE;
     volatile boolean engineInstalled;
     volatile boolean engineRunning;
     volatile KeyPair hostKey;

@@ -3,6 +3,7 @@ package belt.farm;
 import belt.agent.describe.NodeDescriber;
 import belt.agent.health.NodeConditions;
 import belt.agent.task.Executor;
+import belt.agent.upgrade.Installation;
 import belt.agent.usage.TaskMeter;
 import belt.agent.volume.LocalVolumes;
 import belt.api.NetworkMessage;
@@ -32,13 +33,23 @@ import java.util.stream.Collectors;
 
 /// A host with an empty disk, on which every task starts at once and every network is accepted.
 record SimulatedRuntime(
-        OwnAddresses addresses, String version, TlsFacts tls, Path root, NodeConditions conditions)
+        OwnAddresses addresses,
+        String version,
+        TlsFacts tls,
+        Path root,
+        Optional<Installation> installation,
+        NodeConditions conditions)
         implements NodeRuntime, LocalVolumes {
     static final String ENGINE_VERSION = "20.10.24";
     static final int MTU = 1500;
 
-    SimulatedRuntime(OwnAddresses addresses, String version, TlsFacts tls, Path root) {
-        this(addresses, version, tls, root, new NodeConditions(Clock.systemUTC()));
+    SimulatedRuntime(
+            OwnAddresses addresses,
+            String version,
+            TlsFacts tls,
+            Path root,
+            Optional<Installation> installation) {
+        this(addresses, version, tls, root, installation, new NodeConditions(Clock.systemUTC()));
     }
 
     @Override

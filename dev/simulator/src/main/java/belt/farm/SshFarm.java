@@ -128,7 +128,7 @@ final class SshFarm implements FarmSshd.Machines {
     }
 
     private Optional<Runnable> startWorker(SimulatedMachine machine) throws Exception {
-        var daemon = new SimulatedBeltd(machine, machine.linkedVersion, loops);
+        var daemon = new SimulatedBeltd(machine, machine.linkedVersion, Optional.empty(), loops);
         TcpServer.start(new InetSocketAddress(machine.address, apiPort), daemon::serve);
         return Optional.of(daemon::stop);
     }

@@ -27,6 +27,7 @@ public final class SiteCarriers implements BundleCarrier, AutoCloseable {
     private final Map<String, NeighbourCarrier> bySite = new HashMap<>();
     private final Set<String> keepers = ConcurrentHashMap.newKeySet();
     private final BundleUpdates updates = new BundleUpdates();
+    private volatile boolean whole;
 
     /// @param sites machine name → its site, for all machines that may need a bundle
     /// @param together how many of them are worked on at a time
@@ -75,9 +76,15 @@ public final class SiteCarriers implements BundleCarrier, AutoCloseable {
         return this;
     }
 
-    /// A runner that gets bundles through these carriers, and only the files that a machine lacks.
+    /// Sends whole archives, because the machines will pass them on to workers that upgrade themselves.
+    public SiteCarriers sendingWhole() {
+        whole = true;
+        return this;
+    }
+
+    /// A runner that gets bundles through these carriers, by default only the files that a machine lacks.
     public StepRunner runner() {
-        return new StepRunner(this, updates);
+        return whole ? new StepRunner(this) : new StepRunner(this, updates);
     }
 
     /// Says where the other machines of its site reach a machine.

@@ -2,6 +2,7 @@ package belt.provision.step;
 
 import belt.core.BeltException;
 import belt.core.Sha256;
+import belt.core.tar.TarInput;
 import belt.provision.problem.ProvisionProblem;
 import belt.provision.system.Glibc;
 import java.io.BufferedInputStream;
@@ -60,6 +61,22 @@ public record NodeBundle(Path archive, String sha256, String version, String arc
         } catch (IOException e) {
             throw new BeltException.InvalidInput(
                     ProvisionProblem.BUNDLE_DAMAGED, "cannot read " + archive + ": " + e, e);
+        }
+    }
+
+    /// Identifies the files that it needs outside its folder; empty if it is too old to say. A worker can upgrade itself only between
+    /// bundles that agree in this.
+    public String readSetup() {
+        try (InputStream in = openTar()) {
+            var tar = new TarInput(in);
+            for (var name = tar.nextFile(); name.isPresent(); name = tar.nextFile()) {
+                if (name.get().equals("SETUP")) {
+                    return new String(tar.readNBytes(64), StandardCharsets.UTF_8).strip();
+                }
+            }
+            return "";
+        } catch (IOException _) { // an installation over SSH reports what is wrong
+            return "";
         }
     }
 

@@ -5,6 +5,7 @@ import static belt.core.ShellWords.quote;
 import belt.core.BeltException;
 import belt.core.shell.PackageScripts;
 import belt.core.shell.ShellScript;
+import belt.core.shell.UnpackScript;
 import belt.provision.system.NodePaths;
 import belt.provision.system.PackageManager;
 import java.util.List;
@@ -65,12 +66,12 @@ public final class StepScripts {
     }
 
     static String unpack(Step.InstallBundle step, String archive) {
-        return ShellScript.load(StepScripts.class, "unpack-bundle.sh")
-                .with("version", step.bundle().version())
-                .with("archive", archive)
-                .with("runtime", step.runtime())
-                .with("sha256", step.bundle().sha256())
-                .text();
+        return UnpackScript.of(
+                NodePaths.BUNDLES,
+                step.bundle().version(),
+                archive,
+                step.runtime(),
+                step.bundle().sha256());
     }
 
     static String link(Step.Link step) {

@@ -13,6 +13,9 @@ public final class NodePaths {
     /// Names the last version that is known to work, until another build has proven itself. {@link #REPLACED} belongs to this version.
     public static final String FALLBACK = "/opt/belt/.fallback";
 
+    /// Exists while a worker tries a build that it has installed by itself.
+    public static final String ON_TRIAL = "/opt/belt/current/upgrade";
+
     /// Followed by a digest: an archive that the machine keeps for the other machines of its site.
     public static final String KEPT_ARCHIVE = "/opt/belt/.kept-";
 
@@ -95,6 +98,9 @@ public final class NodePaths {
 
     /// Node bundles that a manager serves, each named by its digest.
     public static final String SHELF = "/var/lib/belt/bundles";
+
+    /// The same for the bundles of upgrades. The manager deletes them when no upgrade needs them.
+    public static final String UPGRADES = "/var/lib/belt/upgrades";
 
     /// The system whose packages the operator chose for this machine, as `--os` has it.
     public static final String SYSTEM = "/etc/belt/system";

@@ -89,7 +89,10 @@ say beltd-running "$beltd"
 for m in /opt/belt/*/.sha256; do
     [ -f "$m" ] && [ ! -L "${m%/.sha256}" ] && v=${m%/.sha256} && say bundle "${v##*/} $(cat "$m")"
 done
-say current "$(basename "$(readlink /opt/belt/current 2>/dev/null)" 2>/dev/null)"
+current=$(readlink /opt/belt/current 2>/dev/null)
+# A build on trial does not count yet.
+[ "$current" != .trial ] || current=$(readlink /opt/belt/.trial/back 2>/dev/null)
+say current "$(basename "$current" 2>/dev/null)"
 say applied "$(cat /etc/belt/.applied 2>/dev/null)"
 say login-in-group "$(id -nG "$LOGIN" 2>/dev/null | tr ' ' '\n' | grep -qx belt && echo yes || echo no)"
 for f in $FILES $CONTENTS; do

@@ -103,12 +103,12 @@ final class OpCancel implements Command {
         } else if (operation.state().active()) {
             records.cancel(operation);
             // Its command may have been killed less than a minute ago.
-            cancelDrains(call, apis, operation, records.list(call.io().clock().instant()));
+            cancelLeadersWork(call, apis, operation, records.list(call.io().clock().instant()));
             call.out().say("operation " + operation.id() + " will stop after its current step");
             call.out().next("belt op attach " + operation.id());
         } else {
             List<ClusterOperation> all = records.list(call.io().clock().instant());
-            cancelDrains(call, apis, operation, all);
+            cancelLeadersWork(call, apis, operation, all);
             boolean others =
                     all.stream().anyMatch(each -> each.seen() != null && each.state().active());
             if (!others) { // theirs may be drained as well
@@ -119,11 +119,15 @@ final class OpCancel implements Command {
         }
     }
 
-    private static void cancelDrains(
+    private static void cancelLeadersWork(
             Call call, Apis apis, ClusterOperation operation, List<ClusterOperation> all)
             throws InterruptedException {
         new OperationDrains(apis)
                 .cancel(operation, all)
+                .forEach(id -> call.out().say(id + " was cancelled"));
+        new MembershipWiring(ClusterContext.of(call.invocation(), call.cluster()))
+                .upgradeOperations()
+                .cancelFor(operation, all)
                 .forEach(id -> call.out().say(id + " was cancelled"));
     }
 

@@ -29,6 +29,7 @@ import belt.operations.membership.tracking.UpgradeLock;
 import belt.operations.membership.upgrade.InterruptedUpgrades;
 import belt.operations.membership.upgrade.ManagerUpgradePlan;
 import belt.operations.membership.upgrade.NodeUpgradePlan.Scope;
+import belt.operations.membership.upgrade.SelfUpgrade;
 import belt.operations.membership.upgrade.UpgradePlan;
 import belt.operations.workspace.WorkspaceWiring;
 import belt.operations.workspace.cluster.ClusterContext;
@@ -119,7 +120,8 @@ final class Upgrade implements Command {
                                     "Upgrading beltd does not restart containers. If there are three or"
                                             + " more managers, each one is demoted, upgraded and promoted in turn, with the leader last. If there are only one or"
                                             + " two managers, they are upgraded in place. Before a package upgrade or reboot, belt drains the node. Workers are"
-                                            + " upgraded in growing waves, starting with one. The first failure stops the upgrade, and nodes that are down are skipped. If the upgrade is"
+                                            + " upgraded in growing waves, starting with one. The first failure stops the upgrade, and nodes that are down are skipped. The leader"
+                                            + " runs the waves of beltd, so they continue if the command is killed, and skipped workers catch up when they return. If the upgrade is"
                                             + " interrupted, run the same command from any operator's computer to resume.");
             case MANAGERS ->
                     Spec.of(
@@ -195,15 +197,17 @@ final class Upgrade implements Command {
                 call.arguments().isEmpty()
                         ? List.of()
                         : new AccessWiring(clusterContext).selection().among(call.arguments(), all);
+        var membership = new MembershipWiring(clusterContext);
+        SelfUpgrade workers = membership.selfUpgrade(call.interrupts()::cancelled);
         if (!call.planning()) {
             lock.awaitTurn(clusterContext.limits().timeout());
+            workers.awaitEarlier();
         }
         List<NodeSummary> nodes = apis.manager().client().nodes().list();
         OutdatedNodes.requireNone(apis.machineNodes(nodes));
         // a saved plan was made from the package lists that the machines already have
         boolean refresh = !call.planning() && !PlanReview.CURRENT.isBound();
         var scope = new Scope(call.has(engine), call.has(system), call.has(reboot), refresh);
-        var membership = new MembershipWiring(clusterContext);
         var planner =
                 membership.upgradePlanner(
                         nodes,
@@ -257,7 +261,7 @@ final class Upgrade implements Command {
                                 shown,
                                 progress ->
                                         membership
-                                                .upgradeRun(progress, again, lock, plan)
+                                                .upgradeRun(progress, again, lock, workers, plan)
                                                 .run(plan));
                     }
                     if (InterruptedUpgrades.hasUnmigratedDrain(nodes)) {

@@ -190,6 +190,7 @@ public final class NodeDescriber {
                         MinimumVersion.FEATURES,
                         List.of(NodeDescription.KERNEL_SETTINGS),
                         List.of(NodeDescription.HANDOVERS),
+                        List.of(NodeDescription.UPGRADES),
                         List.of(features),
                         ContainerFeatures.CURRENT.supported())
                 .flatMap(List::stream)

@@ -7,6 +7,7 @@ import belt.api.NetworkMessage;
 import belt.api.RoleMessage;
 import belt.api.SessionMessage;
 import belt.api.TaskMessage;
+import belt.api.UpgradeMessage;
 import belt.api.VolumeMessage;
 import belt.control.loop.LoopDriver;
 import belt.control.volume.VolumeLocations;
@@ -79,6 +80,7 @@ public final class Dispatcher implements AutoCloseable {
     private final InstantSource clock;
     private final CertificateFeed certificates;
     private final KernelFeed kernels;
+    private final UpgradeFeed upgrades;
     private final StandbyOrders standby;
     private final SessionTable sessions;
     private final NewsQueue news = new NewsQueue(System.nanoTime(), this::sendNetworks);
@@ -120,6 +122,7 @@ public final class Dispatcher implements AutoCloseable {
         this.clock = clock;
         this.certificates = new CertificateFeed(store);
         this.kernels = new KernelFeed(store, System.nanoTime());
+        this.upgrades = new UpgradeFeed(store);
         this.standby = new StandbyOrders(store, managers);
         this.watch = store.watch(_ -> {});
         this.heartbeatReply = new SessionMessage.HeartbeatReply(heartbeat());
@@ -263,6 +266,7 @@ public final class Dispatcher implements AutoCloseable {
         drain.published();
         release();
         kernels.publish(System.nanoTime());
+        upgrades.publish();
         news.send(System.nanoTime());
         sessionCount = sessions.all().size();
         ingress.publish();
@@ -487,6 +491,7 @@ public final class Dispatcher implements AutoCloseable {
             case TaskMessage.TaskUpdates(var updates) -> intake.take(link.nodeId(), updates);
             case SessionMessage.Standby order -> standby.confirmed(session, order);
             case SessionMessage.Conditions(var conditions) -> liveness.reported(link, conditions);
+            case UpgradeMessage.Report(var build) -> liveness.reported(link, build);
             case SessionMessage.Leaving _ -> liveness.leave(link.nodeId());
             case LogMessage.LogChunk chunk -> logs.chunk(link.nodeId(), chunk);
             case LogMessage.LogEnd end -> logs.end(link.nodeId(), end);
@@ -525,6 +530,9 @@ public final class Dispatcher implements AutoCloseable {
         }
         logs.connected(link);
         standby.greet(session, sessions.all());
+        if (hello.description().build() != null) {
+            upgrades.greet(session);
+        }
     }
 
     private void closed(NodeLink link) {
@@ -537,6 +545,7 @@ public final class Dispatcher implements AutoCloseable {
         news.remove(session);
         standby.disconnected(session);
         kernels.disconnected(session);
+        upgrades.disconnected(session);
         networks.disconnected(session);
         drain.disconnected(session);
         ingress.disconnected(session);

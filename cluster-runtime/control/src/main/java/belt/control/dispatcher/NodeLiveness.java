@@ -4,11 +4,13 @@ import belt.api.SessionMessage;
 import belt.model.Membership;
 import belt.model.Node;
 import belt.model.NodeCondition;
+import belt.model.NodeDescription;
 import belt.model.NodeId;
 import belt.model.NodeState;
 import belt.model.NodeStatus;
 import belt.model.Task;
 import belt.model.TaskState;
+import belt.model.upgrade.NodeBuild;
 import belt.store.Action;
 import belt.store.Proposer;
 import belt.store.SoftChange;
@@ -222,8 +224,19 @@ final class NodeLiveness {
         changeConditions(link.nodeId(), _ -> conditions, link::close);
     }
 
+    /// The same for its build.
+    void reported(NodeLink link, NodeBuild build) {
+        changeDescription(link.nodeId(), known -> known.withBuild(build), link::close);
+    }
+
     /// @param failed runs if the change could not be written
     void changeConditions(NodeId id, UnaryOperator<List<NodeCondition>> change, Runnable failed) {
+        changeDescription(
+                id, known -> known.withConditions(change.apply(known.conditions())), failed);
+    }
+
+    private void changeDescription(
+            NodeId id, UnaryOperator<NodeDescription> change, Runnable failed) {
         Optional.ofNullable(describing.get(id))
                 .or(() ->
                         store.read(view -> view.node(id))
@@ -231,15 +244,12 @@ final class NodeLiveness {
                                         new Action.DescribeNode(
                                                 id, node.description(), node.status().address())))
                 .ifPresent(known -> {
-                    List<NodeCondition> conditions = change.apply(known.description().conditions());
-                    if (conditions.equals(known.description().conditions())) {
-                        return;
-                    }
                     var described =
                             new Action.DescribeNode(
-                                    id,
-                                    known.description().withConditions(conditions),
-                                    known.address());
+                                    id, change.apply(known.description()), known.address());
+                    if (described.equals(known)) {
+                        return;
+                    }
                     describing.put(id, described);
                     proposer.proposeBatched(List.of(described))
                             .whenComplete((_, failure) -> {

@@ -16,6 +16,7 @@ import belt.control.ops.OperatorOps;
 import belt.control.ops.ResourceOps;
 import belt.control.ops.ServiceOps;
 import belt.control.ops.TicketOps;
+import belt.control.ops.UpgradeOps;
 import belt.control.roles.RaftMembership;
 import belt.control.scheduler.PlacementReport;
 import belt.control.scheduler.Rebalancing;
@@ -68,6 +69,7 @@ import belt.model.preview.ConfirmedDeployment;
 import belt.model.preview.Finding;
 import belt.model.preview.Preview;
 import belt.model.preview.Proposal;
+import belt.model.upgrade.UpgradeRequest;
 import belt.spec.ApiError;
 import belt.store.ChangeAuthor;
 import belt.store.View;
@@ -90,6 +92,7 @@ public final class DaemonControl implements ClusterControl {
     private final DeploymentOps deployments;
     private final NodeOps nodes;
     private final DrainOps drains;
+    private final UpgradeOps upgrades;
     private final ClusterOps cluster;
     private final DataKeyOps dataKeys;
     private final TicketOps tickets;
@@ -109,6 +112,7 @@ public final class DaemonControl implements ClusterControl {
         this.deployments = new DeploymentOps(role.store(), role.raft());
         this.nodes = new NodeOps(role.store(), role.raft(), membership);
         this.drains = new DrainOps(role.store(), role.raft(), role.clock());
+        this.upgrades = new UpgradeOps(role.store(), role.raft(), role.clock());
         this.cluster = new ClusterOps(role.store(), role.raft(), role.cas());
         this.dataKeys = new DataKeyOps(role.store(), role.raft());
         this.tickets = new TicketOps(role.raft());
@@ -348,6 +352,16 @@ public final class DaemonControl implements ClusterControl {
     @Override
     public void releaseNodes(Set<NodeId> ids) {
         drains.release(ids);
+    }
+
+    @Override
+    public void startUpgrade(UpgradeRequest request) {
+        upgrades.start(request);
+    }
+
+    @Override
+    public void cancelUpgrade(String name) {
+        upgrades.cancel(name);
     }
 
     @Override

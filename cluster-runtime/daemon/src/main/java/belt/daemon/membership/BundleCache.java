@@ -1,11 +1,13 @@
 package belt.daemon.membership;
 
+import belt.agent.upgrade.BundleArchives;
 import belt.core.BeltException;
 import belt.core.Secret;
 import belt.daemon.config.DaemonConfig;
 import belt.model.NodeState;
 import belt.pki.JoinToken;
 import belt.store.Store;
+import belt.transport.DownloadClient;
 import belt.transport.Downloads;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,36 +17,48 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.eclipse.jetty.server.Request;
 
 /// The node bundles that this manager serves to machines with a ticket: files in the folder `bundles` of the state
 /// folder, each named by the SHA-256 of its bytes, at `/bundle/<sha256>`. After the first copies it names workers that
 /// have the bundle; with the query `direct` it sends the file itself, for machines that reach none of them. With the query
 /// `for=ADDRESS,SITE` it counts the copies of that site separately, and names only workers there.
+///
+/// Nodes need no ticket, and get the bundles of upgrades from the folder `upgrades`.
 final class BundleCache implements Downloads {
     static final String PREFIX = "/bundle/";
     private static final Pattern SITE = Pattern.compile("for=([^,]{1,64}),(.{0,255})");
 
     private final Path folder;
+    private final Path upgrades;
     private final Store store;
     private final InstantSource clock;
     private final BundlePeers peers;
 
-    /// @param folder the folder of the bundles
     /// @param store contains the tickets and the nodes
     /// @param clock tells whether a ticket has expired
-    private BundleCache(Path folder, Store store, InstantSource clock) {
-        this.folder = folder;
+    private BundleCache(DaemonConfig config, Store store, InstantSource clock) {
+        this.folder = folder(config);
+        this.upgrades = upgrades(config);
         this.store = store;
         this.clock = clock;
         this.peers = new BundlePeers(clock);
     }
 
     static BundleCache of(DaemonConfig config, Store store, InstantSource clock) {
-        return new BundleCache(folder(config), store, clock);
+        return new BundleCache(config, store, clock);
     }
 
     static Path folder(DaemonConfig config) {
         return config.stateDir().resolve("bundles");
+    }
+
+    private static Path upgrades(DaemonConfig config) {
+        return config.stateDir().resolve("upgrades");
+    }
+
+    static BundleArchives archives(DaemonConfig config, DownloadClient client) {
+        return new BundleArchives(upgrades(config), folder(config), client::open);
     }
 
     /// The file that a request names.
@@ -57,6 +71,9 @@ final class BundleCache implements Downloads {
 
     @Override
     public Optional<Source> find(Request request) throws NotAllowed {
+        if (request.member()) {
+            return file(upgrades, request.path()).map(LocalFile::new);
+        }
         requireTicket(request.bearer());
         String[] parts = request.path().split("\\?", 2);
         String query = parts.length > 1 ? parts[1] : "";

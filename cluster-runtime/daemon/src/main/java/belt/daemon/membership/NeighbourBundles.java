@@ -1,6 +1,7 @@
 package belt.daemon.membership;
 
 import belt.core.BeltException;
+import belt.core.ClusterPorts;
 import belt.daemon.config.DaemonConfig;
 import belt.pki.NodeIdentity;
 import belt.transport.CloseCause;
@@ -23,14 +24,14 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Serves the node bundle with which this worker was set up to machines that boot after it. After an hour, or when a volume move needs
+/// Serves the node bundle with which this worker was set up or upgraded to the machines after it. After an hour, or when a volume move needs
 /// the port, the file is deleted and the port is closed. No credential is needed: a bundle
 /// contains no secrets, and its receiver checks its digest.
 final class NeighbourBundles implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(NeighbourBundles.class);
 
     /// Firewalls open it between all nodes, but the cluster port on managers only.
-    static final int PORT = 7946;
+    static final int PORT = ClusterPorts.PROBES;
 
     private static final Duration KEPT = Duration.ofHours(1);
 

@@ -6,6 +6,7 @@ import belt.agent.health.ResourceProbe;
 import belt.agent.image.NodeImages;
 import belt.agent.network.LeaderDirectory;
 import belt.agent.task.Executor;
+import belt.agent.upgrade.Installation;
 import belt.agent.usage.MachineMeter;
 import belt.agent.usage.TaskMeter;
 import belt.agent.volume.EngineVolumes;
@@ -102,6 +103,11 @@ public interface NodeRuntime {
 
     /// The directory whose `proc` and `etc` get the cluster's kernel settings; empty if the node must leave them alone.
     default Optional<Path> kernelRoot() {
+        return Optional.empty();
+    }
+
+    /// Empty if the node cannot replace its beltd.
+    default Optional<Installation> installation() {
         return Optional.empty();
     }
 

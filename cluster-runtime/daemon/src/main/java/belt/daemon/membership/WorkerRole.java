@@ -14,6 +14,7 @@ import belt.agent.network.LeaderDirectory;
 import belt.agent.spot.SpotNotices;
 import belt.agent.task.LocalNode;
 import belt.agent.timer.SharedTimer;
+import belt.agent.upgrade.UpgradeFollower;
 import belt.agent.usage.TaskMeter;
 import belt.agent.usage.UsageReporter;
 import belt.agent.usage.UsageTotals;
@@ -27,6 +28,7 @@ import belt.api.RoleMessage;
 import belt.api.SessionMessage;
 import belt.api.SessionMessage.ManagerAddress;
 import belt.api.TaskMessage;
+import belt.api.UpgradeMessage;
 import belt.api.VolumeMessage;
 import belt.core.BeltException;
 import belt.core.ClusterPorts;
@@ -39,6 +41,7 @@ import belt.daemon.trust.AccessFollower;
 import belt.daemon.trust.MemberLookup;
 import belt.model.NodeId;
 import belt.model.Role;
+import belt.transport.DownloadClient;
 import belt.transport.StreamClient;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -76,6 +79,7 @@ public final class WorkerRole implements AgentListener, AutoCloseable {
     private final Optional<SpotNotices> spot;
     private final WarningReporter warnings;
     private final KernelFollower kernel;
+    private final UpgradeFollower upgrades;
     private final RaftRequests raft;
     private final OwnLeaderAddress ownAddress;
 
@@ -101,12 +105,20 @@ public final class WorkerRole implements AgentListener, AutoCloseable {
                         config.hostname());
         var id = new NodeId(owner.identity().get().nodeId());
         this.attachments = new AttachmentRequests(this::send);
+        this.upgrades =
+                new UpgradeFollower(
+                        runtime.installation(),
+                        BundleCache.archives(config, new DownloadClient(owner.identity(), clock)),
+                        () -> otherManagers(config.site()),
+                        this::send,
+                        clock);
         this.agent =
                 new Agent(
                         () -> new LocalNode(id, runtime.hostname(), address(), runtime.platform()),
                         () ->
                                 runtime.description()
                                         .withShuttingDown(shuttingDown)
+                                        .withBuild(upgrades.build())
                                         .withConditions(runtime.conditions().current()),
                         runtime.executor(id),
                         runtime.agentVolumes().orElse(null),
@@ -157,6 +169,7 @@ public final class WorkerRole implements AgentListener, AutoCloseable {
         runtime.checkConnections(() -> activeRole.otherManagers(config.site()));
         runtime.conditions().onChange(activeRole::sendConditions);
         activeRole.kernel.start();
+        activeRole.upgrades.start();
         activeRole.agent.start();
         activeRole.ownAddress.plan();
         activeRole.trust.start();
@@ -220,6 +233,7 @@ public final class WorkerRole implements AgentListener, AutoCloseable {
                 new ArrayList<>(
                         List.of(timer.loop(), journal.loop(), warnings.loop(), trust.loop()));
         all.add(kernel.loop());
+        all.add(upgrades.loop());
         spot.ifPresent(notices -> all.add(notices.loop()));
         return all;
     }
@@ -357,6 +371,7 @@ public final class WorkerRole implements AgentListener, AutoCloseable {
         if (conditionsChanged) { // perhaps after the greeting
             sendConditions();
         }
+        upgrades.connected();
         warnings.connected();
         trust.connected();
         runtime.backups().ifPresent(each -> each.connected(this::send));
@@ -368,6 +383,7 @@ public final class WorkerRole implements AgentListener, AutoCloseable {
     public void disconnected(String why) {
         ownAddress.plan();
         attachments.disconnected();
+        upgrades.disconnected();
         trust.disconnected();
     }
 
@@ -404,6 +420,7 @@ public final class WorkerRole implements AgentListener, AutoCloseable {
         }
         switch (message) {
             case CertificateMessage.MemberStatus status -> members.received(status);
+            case UpgradeMessage.Orders orders -> upgrades.received(orders);
             case RoleMessage.RaftJoined answer -> raft.received(answer);
             case SessionMessage.Query query -> queries.answer(query);
             case SessionMessage.Adopt order -> queries.carryOut(order, runtime.adoptions());
@@ -442,6 +459,7 @@ public final class WorkerRole implements AgentListener, AutoCloseable {
         spot.ifPresent(SpotNotices::close);
         warnings.close();
         kernel.close();
+        upgrades.close();
         agent.close();
         journal.close();
         timer.close();

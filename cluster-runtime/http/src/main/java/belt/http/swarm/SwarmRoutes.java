@@ -15,6 +15,7 @@ import belt.http.swarm.cluster.OperatorsApi;
 import belt.http.swarm.cluster.ResourcesApi;
 import belt.http.swarm.cluster.SwarmApi;
 import belt.http.swarm.cluster.TicketsApi;
+import belt.http.swarm.cluster.UpgradesApi;
 import belt.http.swarm.image.BindFilesApi;
 import belt.http.swarm.image.ClusterImagesApi;
 import belt.http.swarm.image.ImageSecretsApi;
@@ -108,6 +109,7 @@ public final class SwarmRoutes {
         new SwarmApi(gate, local).addTo(router);
         new NodesApi(gate, local).addTo(router);
         new DrainsApi(gate).addTo(router);
+        new UpgradesApi(gate).addTo(router);
         new ServicesApi(gate, new RandomName(new SecureRandom())).addTo(router);
         new DeploymentsApi(gate).addTo(router);
         new TasksApi(gate).addTo(router);

@@ -49,6 +49,10 @@ public record OperationRecord(
         }
     }
 
+    public static boolean isUpgrade(String command) {
+        return command.matches("belt (node |manager )?upgrade( .*)?");
+    }
+
     public OperationRecord withState(State other) {
         return new OperationRecord(other, who, command, began, seen, progress, finished);
     }

@@ -21,6 +21,8 @@ import belt.model.drain.Drain;
 import belt.model.health.AlertDelivery;
 import belt.model.health.AlertReceiver;
 import belt.model.kernel.KernelSettings;
+import belt.model.upgrade.UpgradeRequest;
+import belt.model.upgrade.WorkerUpgrade;
 import java.util.List;
 import java.util.Optional;
 
@@ -66,7 +68,9 @@ public final class ResourceTypes {
                     SnapshotPage.KIND,
                     PowerCoverage.KIND,
                     PowerOff.KIND,
+                    UpgradeRequest.Selection.KIND,
                     VolumeHandover.KIND,
+                    WorkerUpgrade.KIND,
                     StackReleases.KIND);
 
     private ResourceTypes() {}

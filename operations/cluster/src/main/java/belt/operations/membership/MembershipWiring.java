@@ -60,6 +60,8 @@ import belt.operations.membership.upgrade.MemberSteps;
 import belt.operations.membership.upgrade.NodeUpgrade;
 import belt.operations.membership.upgrade.NodeUpgradePlan;
 import belt.operations.membership.upgrade.PendingUpdates;
+import belt.operations.membership.upgrade.SelfUpgrade;
+import belt.operations.membership.upgrade.UpgradeOperations;
 import belt.operations.membership.upgrade.UpgradePlan;
 import belt.operations.membership.upgrade.UpgradePlanner;
 import belt.operations.membership.upgrade.UpgradeRun;
@@ -299,6 +301,7 @@ public final class MembershipWiring {
                 workspace.providers(),
                 silentApis(),
                 pending,
+                NodeBundles.of(context.environment()),
                 nodes,
                 scope,
                 Waves.Pace.of(
@@ -319,9 +322,29 @@ public final class MembershipWiring {
                 context.interrupts());
     }
 
+    public UpgradeOperations upgradeOperations() {
+        return new UpgradeOperations(access.apis(), access.polling());
+    }
+
+    public SelfUpgrade selfUpgrade(Runnable cancel) {
+        return new SelfUpgrade(
+                access.apis(),
+                upgradeOperations(),
+                access.ssh(),
+                NodeBundles.of(context.environment()),
+                context.limits().timeout(),
+                context.out(),
+                context.interrupts(),
+                cancel);
+    }
+
     /// @param again the command that continues it after an interruption
     public UpgradeRun upgradeRun(
-            Progress progress, String again, UpgradeLock lock, UpgradePlan plan) {
+            Progress progress,
+            String again,
+            UpgradeLock lock,
+            SelfUpgrade workers,
+            UpgradePlan plan) {
         ClusterState cluster = context.cluster();
         var stage = new StageProgress(progress);
         var members =
@@ -340,6 +363,13 @@ public final class MembershipWiring {
                 provisioning.openCarriers(
                         cluster.inventory().machines(),
                         plan.bundleHolders(access.apis().machineNodes(plan.nodes())));
+        if (plan.passesBundleOn()) {
+            carriers.sendingWhole()
+                    .keepingOn(
+                            plan.managers().steps().stream()
+                                    .map(step -> step.machine().name())
+                                    .toList());
+        }
         MachineSteps steps =
                 machineSteps(stage, provisioning.through(carriers).keepingHostKeys(), lock);
         return new UpgradeRun(
@@ -357,6 +387,7 @@ public final class MembershipWiring {
                         machines.provisioning(Progress.NONE),
                         progress,
                         again),
+                workers,
                 new NodeUpgrade(
                         access.apis(),
                         lock,
@@ -364,7 +395,8 @@ public final class MembershipWiring {
                         steps,
                         access.ssh(),
                         context.limits().parallel(),
-                        progress));
+                        progress),
+                progress);
     }
 
     public KeyRotation keyRotation(Exclusive lock) {
@@ -450,7 +482,8 @@ public final class MembershipWiring {
         return List.of(
                 new ApplicationsWiring(context).deploymentOperations(),
                 new DataWiring(context).handoverOperations(),
-                new DrainOperations(access.apis(), drainer(), context.environment().clock()));
+                new DrainOperations(access.apis(), drainer(), context.environment().clock()),
+                upgradeOperations());
     }
 
     public OpenCreates openCreates() {

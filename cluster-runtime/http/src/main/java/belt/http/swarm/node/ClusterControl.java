@@ -41,6 +41,7 @@ import belt.model.preview.ConfirmedDeployment;
 import belt.model.preview.Finding;
 import belt.model.preview.Preview;
 import belt.model.preview.Proposal;
+import belt.model.upgrade.UpgradeRequest;
 import belt.store.View;
 import java.time.Duration;
 import java.util.Collection;
@@ -192,6 +193,12 @@ public interface ClusterControl {
 
     /// Ends the maintenance of nodes.
     void releaseNodes(Set<NodeId> nodes);
+
+    /// Has no effect if an upgrade of this name exists.
+    void startUpgrade(UpgradeRequest request);
+
+    /// Keeps further workers from installing an upgrade's bundles.
+    void cancelUpgrade(String name);
 
     /// Accepts a waiting node; has no effect on an accepted one.
     void acceptNode(NodeId id);

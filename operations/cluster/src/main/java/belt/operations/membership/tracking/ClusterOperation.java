@@ -107,8 +107,8 @@ public record ClusterOperation(
         return new ClusterOperation(id, state, who, command, began, seen, progress, nodes);
     }
 
-    boolean isUpgrade() {
-        return command.matches("belt (node |manager )?upgrade( .*)?");
+    public boolean isUpgrade() {
+        return OperationRecord.isUpgrade(command);
     }
 
     /// Whether a command does the same work, at any pace.

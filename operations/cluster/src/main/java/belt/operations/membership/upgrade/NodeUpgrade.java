@@ -5,7 +5,6 @@ import belt.client.NodeSummary;
 import belt.core.BeltException;
 import belt.core.Fanout;
 import belt.core.Outcome;
-import belt.core.Words;
 import belt.operations.Progress;
 import belt.operations.access.api.Apis;
 import belt.operations.access.api.MachineNodes;
@@ -27,9 +26,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 
-/// Upgrades nodes in {@link Waves} while the cluster works. Tasks move away first where containers may end; the next wave
+/// Upgrades nodes over SSH in {@link Waves} while the cluster works. Tasks move away first where containers may end; the next wave
 /// begins when all nodes of this one are ready again.
 ///
 /// @param progress shows how far each node is
@@ -43,8 +41,7 @@ public record NodeUpgrade(
         int parallel,
         Progress progress) {
 
-    void run(UpgradePlan plan, UpgradeResult result) throws InterruptedException {
-        new TreeMap<>(plan.inPlace().obstacles()).forEach(result::skip);
+    void run(UpgradePlan plan, Waves.Pace pace, UpgradeResult result) throws InterruptedException {
         // the first phase may have promoted nodes, and changed the leader
         MachineNodes managers = managers();
         List<Step> steps =
@@ -56,7 +53,7 @@ public record NodeUpgrade(
                                         .orElse(step))
                         .toList();
         progress.expect(steps.size());
-        var waves = new Waves(steps, plan.pace());
+        var waves = new Waves(steps, pace);
         while (waves.hasNext()) {
             lock.awaitOtherOperations();
             ClusterClient client = apis.manager().client();
@@ -78,9 +75,8 @@ public record NodeUpgrade(
         }
         if (!waves.isStopped()) {
             lock.clearFinished();
-        } else if (waves.untouched() > 0) {
+        } else {
             result.stoppedBefore(waves.untouched());
-            progress.note(Words.count(waves.untouched(), "machine") + " left untouched");
         }
     }
 

@@ -12,6 +12,7 @@ import belt.provider.Machine;
 import belt.provision.problem.ProvisionProblem;
 import belt.provision.ssh.SshClient;
 import belt.provision.ssh.SshSession;
+import belt.provision.step.NodeBundle;
 import belt.provision.step.Plan;
 import belt.provision.step.Step;
 import java.util.HashMap;
@@ -51,25 +52,31 @@ public record PendingUpdates(NodeProvisioning provisioning, ClusterSsh ssh, int 
     static Phrase describe(Plan plan) {
         for (Step step : plan.steps()) {
             if (step instanceof Step.InstallBundle(var bundle, _, String base)) {
-                // The checksum is not printed, but ties a saved plan to this build.
-                return base.isEmpty() || base.equals(bundle.version())
-                        ? Phrase.of(
-                                "upgrade.build",
-                                "another build of beltd {0}",
-                                bundle.version(),
-                                bundle.sha256())
-                        : Phrase.of(
-                                "upgrade.beltd",
-                                "beltd {0} → {1}",
-                                base,
-                                bundle.version(),
-                                bundle.sha256());
+                return describe(base, bundle);
             }
         }
         // The login account of a first-boot worker joins the socket's group on first use.
         return plan.steps().stream().allMatch(Step.JoinGroup.class::isInstance)
                 ? Phrase.NONE
                 : UNKNOWN;
+    }
+
+    /// The checksum is not printed, but ties a saved plan to this build.
+    ///
+    /// @param base the installed version; may be empty
+    static Phrase describe(String base, NodeBundle bundle) {
+        return base.isEmpty() || base.equals(bundle.version())
+                ? Phrase.of(
+                        "upgrade.build",
+                        "another build of beltd {0}",
+                        bundle.version(),
+                        bundle.sha256())
+                : Phrase.of(
+                        "upgrade.beltd",
+                        "beltd {0} → {1}",
+                        base,
+                        bundle.version(),
+                        bundle.sha256());
     }
 
     /// @param obstacles receives why machines cannot be asked

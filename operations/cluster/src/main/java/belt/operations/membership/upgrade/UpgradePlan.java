@@ -10,25 +10,31 @@ import belt.provision.neighbour.SiteCarriers;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// An upgrade of a cluster: first managers by demotion, then nodes in their roles. Either part may be empty.
+/// An upgrade of a cluster: first managers by demotion, then the workers that upgrade themselves, then other nodes in their roles over
+/// SSH. Any part may be empty.
 ///
 /// @param nodes all nodes as they were when the plan was made
 /// @param byDemotion what becomes of the tasks of the first part
-/// @param byDrain the same for the second
+/// @param byDrain the same for the last
+/// @param passesBundleOn whether workers will get from the managers the bundle that the first part installs
 public record UpgradePlan(
         List<NodeSummary> nodes,
         ManagerUpgradePlan managers,
         Relocation byDemotion,
+        SelfUpgradePlan workers,
         NodeUpgradePlan inPlace,
         Relocation byDrain,
-        Waves.Pace pace) {
+        Waves.Pace pace,
+        boolean passesBundleOn) {
     public List<PlannedChange> planned() {
-        return Stream.concat(managers.planned().stream(), inPlace.planned().stream()).toList();
+        return Stream.of(managers.planned(), workers.planned(), inPlace.planned())
+                .flatMap(List::stream)
+                .toList();
     }
 
     /// How many nodes it changes.
     public int size() {
-        return managers.steps().size() + inPlace.feasible().size();
+        return managers.steps().size() + workers.workers().size() + inPlace.feasible().size();
     }
 
     /// The machines that an earlier command may have given the bundle first.

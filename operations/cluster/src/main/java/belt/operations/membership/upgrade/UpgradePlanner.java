@@ -1,13 +1,16 @@
 package belt.operations.membership.upgrade;
 
 import belt.client.NodeSummary;
+import belt.model.upgrade.InstalledBuilds;
 import belt.operations.access.api.Apis;
 import belt.operations.access.api.MachineNodes;
 import belt.operations.applications.relocation.Relocation;
+import belt.operations.machines.node.NodeBundles;
 import belt.operations.workspace.cluster.ClusterProviders;
 import belt.operations.workspace.state.ClusterState;
 import belt.provider.Machine;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -21,6 +24,7 @@ public record UpgradePlanner(
         ClusterProviders providers,
         Apis apis,
         PendingUpdates pending,
+        NodeBundles bundles,
         List<NodeSummary> nodes,
         NodeUpgradePlan.Scope scope,
         Waves.Pace pace,
@@ -44,13 +48,13 @@ public record UpgradePlanner(
                 among(
                         chosen,
                         demote ? ManagerUpgradePlan::isManager : ManagerUpgradePlan::isMarked);
-        boolean onlyBeltd = !scope.packages() && !scope.reboot();
+
         return plan(
                 managers.isEmpty()
                         ? NO_MANAGERS
                         : ManagerUpgradePlan.of(
                                 cluster, providers, pending, managers, nodes, Optional.empty()),
-                chosen.stream().filter(each -> !onlyBeltd || !managers.contains(each)).toList(),
+                chosen.stream().filter(each -> !isOnlyBeltd() || !managers.contains(each)).toList(),
                 !named.isEmpty());
     }
 
@@ -79,15 +83,42 @@ public record UpgradePlanner(
 
     private UpgradePlan plan(ManagerUpgradePlan managers, List<Machine> others, boolean named)
             throws InterruptedException {
+        Map<String, InstalledBuilds.Build> builds = builds();
+        MachineNodes mapping = MachineNodes.of(cluster, nodes);
+        SelfUpgradePlan workers = SelfUpgradePlan.of(others, mapping, builds, bundles, named);
         NodeUpgradePlan inPlace =
-                NodeUpgradePlan.of(cluster, pending, others, nodes, scope, named, rebooted);
+                NodeUpgradePlan.of(
+                        cluster, pending, workers.others(others), nodes, scope, named, rebooted);
         return new UpgradePlan(
                 nodes,
                 managers,
                 managers.steps().isEmpty() ? Relocation.NONE : managers.relocation(apis),
+                workers,
                 inPlace,
                 inPlace.relocation(apis, pace, !managers.steps().isEmpty()),
-                pace);
+                pace,
+                !managers.steps().isEmpty()
+                        && !SelfUpgradePlan.of(
+                                        cluster.inventory().machines(),
+                                        mapping,
+                                        builds,
+                                        bundles,
+                                        false)
+                                .isEmpty());
+    }
+
+    private boolean isOnlyBeltd() {
+        return !scope.packages() && !scope.reboot();
+    }
+
+    /// Empty unless workers may upgrade themselves. Packages and reboots need a login anyway, and any manager may become the leader.
+    private Map<String, InstalledBuilds.Build> builds() throws InterruptedException {
+        return isOnlyBeltd()
+                        && nodes.stream()
+                                .filter(NodeSummary::manager)
+                                .allMatch(node -> node.description().knowsUpgrades())
+                ? apis.recentManager().upgrades().builds().byNodeId()
+                : Map.of();
     }
 
     private List<Machine> among(List<Machine> machines, Predicate<NodeSummary> wanted) {

@@ -7,6 +7,9 @@ public enum UpgradeProblem implements ProblemCode {
     NO_MANAGER("manager.not-a-manager", "Specify managers, as listed by belt node ls"),
     NO_NODE("upgrade.not-a-node", "Specify nodes, as listed by belt node ls"),
     NODE_DOWN("upgrade.node-down", "Start or repair the node, then run the upgrade again"),
+    WORKER_FAILED(
+            "upgrade.worker-failed",
+            "Examine the node with belt doctor NODE, then run the upgrade again"),
     QUORUM("manager.too-few", "Add managers with belt node promote NODE");
 
     private final String id;

@@ -16,7 +16,7 @@ import java.util.Map;
 
 /// What became of the nodes of an upgrade. Not thread-safe.
 final class UpgradeResult {
-    private static final String WHAT = "were not upgraded";
+    static final String WHAT = "were not upgraded";
 
     private final List<Outcome<Machine>> attempted = new ArrayList<>();
     private final Map<String, Outcome.Failed<Machine>> skipped = new LinkedHashMap<>();
@@ -31,13 +31,23 @@ final class UpgradeResult {
     }
 
     void stoppedBefore(int nodes) {
-        untouched = nodes;
+        untouched += nodes;
+    }
+
+    int untouched() {
+        return untouched;
+    }
+
+    int failures() {
+        return OutcomeSummary.failed(attempted).size();
     }
 
     /// Saves `@last-failed`, and throws unless all nodes are upgraded.
     ///
     /// @param total the number of selected nodes, including those that were up to date
     void require(ClusterState cluster, long total) {
+        attempted.forEach(
+                outcome -> skipped.remove(outcome.node())); // it was down, and has returned
         var failures = new ArrayList<Outcome.Failed<Machine>>();
         for (Outcome<Machine> outcome : attempted) {
             if (outcome instanceof Outcome.Failed<Machine> failed) {

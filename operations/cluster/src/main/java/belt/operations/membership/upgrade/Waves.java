@@ -1,5 +1,6 @@
 package belt.operations.membership.upgrade;
 
+import belt.model.upgrade.WavePace;
 import belt.operations.membership.upgrade.NodeUpgradePlan.Step;
 import belt.operations.workspace.invocation.FailLimit;
 import belt.operations.workspace.invocation.Limits;
@@ -10,8 +11,8 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// Decides which nodes an upgrade changes together, and when it stops. Workers start with a canary, and a wave is at most one node larger than
-/// the number of successes so far. Managers follow one at a time. Not thread-safe.
+/// Decides which nodes an upgrade changes together over SSH, and when it stops. Workers follow a {@link WavePace}, and managers come after
+/// them, one at a time. Not thread-safe.
 public final class Waves {
     /// A wave must end well within the 15 minutes for which the leader honors a restart announcement.
     private static final int MAX_ROUNDS = 4;
@@ -30,6 +31,10 @@ public final class Waves {
                     Math.clamp(workers / 100, parallel, MAX_ROUNDS * parallel),
                     Math.max(1, batch.of(workers)),
                     tolerated == null ? new FailLimit(0, false) : tolerated);
+        }
+
+        Pace tolerating(int failures) {
+            return new Pace(canary, restarts, drains, new FailLimit(failures, false));
         }
     }
 
@@ -62,16 +67,16 @@ public final class Waves {
 
     private final List<Step> remaining;
     private final Pace pace;
-    private final int tolerated;
+    private final WavePace growth;
     private @Nullable Kind kind;
     private int successes;
     private int failures;
-    private boolean canary;
+    private int earlierSuccesses;
     private boolean stopped;
 
     Waves(List<Step> steps, Pace pace) {
         this.pace = pace;
-        tolerated = pace.tolerated().of(steps.size());
+        growth = new WavePace(pace.canary(), Integer.MAX_VALUE, pace.tolerated().of(steps.size()));
         // A build may fail on only one architecture or site, so one node of each goes early.
         var seen = new HashSet<List<Object>>();
         var pioneers = new HashSet<String>();
@@ -109,11 +114,11 @@ public final class Waves {
             kind = Kind.of(first);
             successes = 0;
         }
-        canary = successes < pace.canary();
+        earlierSuccesses = successes;
         int size =
                 first.node().manager() ? 1 : first.interrupts() ? pace.drains() : pace.restarts();
         if (!first.broken()) {
-            size = Math.min(size, canary ? pace.canary() - successes : successes + 1);
+            size = Math.min(size, growth.nextSize(successes));
         }
         List<Step> candidates =
                 remaining.stream()
@@ -139,7 +144,7 @@ public final class Waves {
     void failed(Step step) {
         if (!step.broken()) {
             failures++;
-            stopped |= canary || failures > tolerated;
+            stopped |= growth.stops(earlierSuccesses, failures);
         }
         stopped |= step.node().manager();
     }

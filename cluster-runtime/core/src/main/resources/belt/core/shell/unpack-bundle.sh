@@ -1,8 +1,8 @@
 #!/bin/sh
 # Installs a node bundle. The archive's file .copies lists the files to copy or patch from an installed version.
-: "${version?}" "${archive?}" "${runtime?}" "${sha256?}"
+: "${bundles?}" "${version?}" "${archive?}" "${runtime?}" "${sha256?}"
 set -e
-cd /opt/belt
+cd "$bundles"
 rm -rf ".new-$version" ".old-$version"
 trap 'rm -rf ".new-$version" "$archive"' EXIT # also on a full disk
 mkdir -m 755 ".new-$version"
