@@ -293,6 +293,30 @@ class NodePlannerTest {
     }
 
     @Test
+    void leavesTheBuildThatAWorkerHasInstalledUnderAnotherName() {
+        TestFacts facts = converged(new TestFacts());
+        HostFacts.Beltd before = facts.build().beltd();
+        Map<String, String> installed =
+                Map.of("1.0", "b", "1.0-abababababab", before.bundles().getOrDefault("1.0", ""));
+        facts.beltd(
+                new HostFacts.Beltd(
+                        installed, "1.0-abababababab", true, true, before.applied(), true));
+
+        assertThat(summaries(plan(facts))).isEmpty();
+    }
+
+    @Test
+    void aRepairEndsAWorkersTrialAndOtherCommandsDoNot() {
+        TestFacts facts = converged(new TestFacts()).file(NodePaths.ON_TRIAL, "u1\n", 0644);
+
+        assertThat(summaries(plan(facts)))
+                .startsWith(
+                        "point /opt/belt/current to 1.0", "restart beltd under belt's supervisor");
+        bundles = bundles.keepingInstalled();
+        assertThat(summaries(plan(facts))).isEmpty();
+    }
+
+    @Test
     void keepsAReplacedBuildUntilTheNewOneResponds() {
         TestFacts facts = converged(new TestFacts());
         bundles = BundleSource.of(new NodeBundle(Path.of("b"), "cd".repeat(32), "1.0", "x86_64"));

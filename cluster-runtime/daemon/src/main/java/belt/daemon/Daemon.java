@@ -148,7 +148,10 @@ public final class Daemon implements AutoCloseable {
                         .filter(_ -> config.isInstalled())
                         .flatMap(home ->
                                 LocalInstallation.find(
-                                        Path.of("/"), home, () -> ended.complete(Beltd.UPGRADING)));
+                                        Path.of("/"),
+                                        home,
+                                        () -> ended.complete(Beltd.UPGRADING),
+                                        Clock.systemUTC()));
         Daemon daemon;
         try (var _ = StartupWatch.begin(SLOW_START, LOG::warn)) {
             daemon =

@@ -40,19 +40,6 @@ public record BundleArchives(Path directory, Path shared, Client client) {
     /// @param patience how long it may take to send all of it
     record Source(InetSocketAddress address, Duration patience) {}
 
-    /// No source has delivered; a later attempt may succeed.
-    static final class Unavailable extends IOException {
-        private static final long serialVersionUID = 1L;
-
-        /// Whether a source has asked to try again.
-        final boolean busy;
-
-        Unavailable(String why, boolean busy) {
-            super(why);
-            this.busy = busy;
-        }
-    }
-
     boolean has(Bundle bundle) {
         return Files.isRegularFile(directory.resolve(bundle.digest()));
     }

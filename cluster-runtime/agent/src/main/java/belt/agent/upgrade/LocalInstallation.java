@@ -15,6 +15,7 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -29,6 +30,10 @@ public final class LocalInstallation implements Installation {
     private static final int MAX_STARTS = 3;
     private static final Duration UNPACK_TIMEOUT = Duration.ofMinutes(10);
 
+    /// After this time, an installation over SSH counts as interrupted.
+    private static final Duration OTHER_INSTALLATION = Duration.ofMinutes(5);
+
+    private final InstantSource clock;
     private final Path root;
     private final Path bundles;
     private final Path current;
@@ -37,7 +42,8 @@ public final class LocalInstallation implements Installation {
     private final NodeBuild build;
     private final Runnable restart;
 
-    private LocalInstallation(Path root, String running, Runnable restart) {
+    private LocalInstallation(Path root, String running, Runnable restart, InstantSource clock) {
+        this.clock = clock;
         this.root = root;
         this.bundles = root.resolve("opt/belt");
         this.current = bundles.resolve("current");
@@ -53,11 +59,13 @@ public final class LocalInstallation implements Installation {
     /// @param home the directory of the running bundle
     /// @param restart ends beltd so that its supervisor starts it again; must not block
     /// @return empty if belt did not install that bundle
-    public static Optional<Installation> find(Path root, Path home, Runnable restart) {
+    public static Optional<Installation> find(
+            Path root, Path home, Runnable restart, InstantSource clock) {
         Path name = home.getFileName();
         return name == null
                 ? Optional.empty()
-                : Optional.<Installation>of(new LocalInstallation(root, name.toString(), restart))
+                : Optional.<Installation>of(
+                                new LocalInstallation(root, name.toString(), restart, clock))
                         .filter(each ->
                                 !each.read().digest().isEmpty()
                                         && isSame(home, root.resolve("opt/belt").resolve(name)));
@@ -161,7 +169,12 @@ public final class LocalInstallation implements Installation {
         }
     }
 
+    /// An installation over SSH writes `.fallback` first and removes it last, and takes precedence.
     private void requireUnchanged() throws IOException {
+        long begunMillis = bundles.resolve(".fallback").toFile().lastModified();
+        if (Math.abs(clock.millis() - begunMillis) < OTHER_INSTALLATION.toMillis()) {
+            throw new Unavailable("an installation over SSH is under way", true);
+        }
         if (!pointsTo(running) || !digestOf(running).equals(build.digest())) {
             throw new IOException(
                     "another beltd than the running one is installed; belt repair corrects that");

@@ -1,7 +1,6 @@
 package belt.agent.upgrade;
 
 import belt.agent.upgrade.BundleArchives.Source;
-import belt.agent.upgrade.BundleArchives.Unavailable;
 import belt.api.Message;
 import belt.api.UpgradeMessage;
 import belt.api.UpgradeMessage.Install;

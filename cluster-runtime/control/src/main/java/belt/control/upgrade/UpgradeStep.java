@@ -104,13 +104,13 @@ final class UpgradeStep {
         }
     }
 
-    /// A node that goes down before its restart says nothing about the bundle. After a stop, one that returns in a trial goes back.
+    /// A node that goes down or is changed before its restart says nothing about the bundle. After a stop, one that returns in a trial goes back.
     private boolean isExcused(Member member, Node node, Phase phase) {
-        boolean down = node.status().state() == NodeState.DOWN;
         if (!member.restarting()) {
-            return down || !change.isInForce() || !isAvailable(node);
+            return !change.isInForce() || !isPending(node);
         }
-        return !change.isInForce() && (down || phase == Phase.IDLE);
+        return !change.isInForce()
+                && (node.status().state() == NodeState.DOWN || phase == Phase.IDLE);
     }
 
     private boolean isLate() {

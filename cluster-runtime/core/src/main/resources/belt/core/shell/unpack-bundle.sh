@@ -3,6 +3,9 @@
 : "${bundles?}" "${version?}" "${archive?}" "${runtime?}" "${sha256?}"
 set -e
 cd "$bundles"
+# The node itself and an operator may both be installing.
+exec 9<.
+! command -v flock >/dev/null || flock 9
 rm -rf ".new-$version" ".old-$version"
 trap 'rm -rf ".new-$version" "$archive"' EXIT # also on a full disk
 mkdir -m 755 ".new-$version"

@@ -17,7 +17,6 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.eclipse.jetty.server.Request;
 
 /// The node bundles that this manager serves to machines with a ticket: files in the folder `bundles` of the state
 /// folder, each named by the SHA-256 of its bytes, at `/bundle/<sha256>`. After the first copies it names workers that

@@ -4,6 +4,7 @@ import belt.agent.describe.NodeDescriber;
 import belt.agent.health.NodeConditions;
 import belt.agent.image.NodeImages;
 import belt.agent.task.Executor;
+import belt.agent.upgrade.Installation;
 import belt.agent.usage.MachineMeter;
 import belt.agent.usage.TaskMeter;
 import belt.agent.volume.LocalVolumes;
@@ -77,6 +78,7 @@ public final class FakeMachine {
     private volatile boolean keepsImages;
     private volatile SshAccess ssh = SshAccess.NONE;
     private volatile Optional<Path> kernelRoot = Optional.empty();
+    private volatile Optional<Installation> installation = Optional.empty();
     private volatile Optional<MachineMeter> machineMeter = Optional.empty();
     private volatile Optional<Opened> opened = Optional.empty();
     private volatile Optional<AdoptionApi.Adoptions> adoptions = Optional.empty();
@@ -212,6 +214,12 @@ public final class FakeMachine {
     /// Lets the daemon tune the kernel in this directory, from its next start.
     public FakeMachine kernelIn(Path root) {
         kernelRoot = Optional.of(root);
+        return this;
+    }
+
+    /// Lets the daemon replace itself, from its next start.
+    public FakeMachine installedAs(Installation other) {
+        installation = Optional.of(other);
         return this;
     }
 
@@ -375,6 +383,11 @@ public final class FakeMachine {
         @Override
         public Optional<Path> kernelRoot() {
             return kernelRoot;
+        }
+
+        @Override
+        public Optional<Installation> installation() {
+            return installation;
         }
 
         @Override

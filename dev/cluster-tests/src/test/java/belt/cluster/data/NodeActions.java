@@ -48,6 +48,11 @@ final class NodeActions {
             machines.ssh(
                     node, "printf %064d 0 | tee /opt/belt/current/.sha256 >/etc/belt/.applied");
         }
+        // A worker tells the leader which build it has found at its start.
+        machines.ssh(worker, "/etc/belt/supervise restart beltd");
+        shell.checks.await(
+                "the leader knows the other build",
+                () -> shell.run("belt node upgrade --plan " + worker).contains("another build"));
         String before = machines.ssh(worker, "cat /run/belt/beltd.child");
         return new Action(
                 "belt upgrade -y " + Cluster.MANAGER + " " + worker,
