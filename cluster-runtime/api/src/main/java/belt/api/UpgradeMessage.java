@@ -1,7 +1,7 @@
 package belt.api;
 
+import belt.model.NodeBuild;
 import belt.model.upgrade.Bundle;
-import belt.model.upgrade.NodeBuild;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -1,6 +1,5 @@
 package belt.model;
 
-import belt.model.upgrade.NodeBuild;
 import java.security.cert.X509Certificate;
 import java.util.Base64;
 import java.util.HashMap;

@@ -6,7 +6,7 @@ import belt.daemon.NativeCrypto;
 import belt.farm.HttpConnection.Request;
 import belt.farm.HttpConnection.Response;
 import belt.linux.Command;
-import belt.model.upgrade.NodeBuild;
+import belt.model.NodeBuild;
 import belt.transport.EventLoops;
 import java.io.BufferedReader;
 import java.io.IOException;

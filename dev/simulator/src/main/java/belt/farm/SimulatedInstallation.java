@@ -2,9 +2,9 @@ package belt.farm;
 
 import belt.agent.upgrade.Installation;
 import belt.core.Sha256;
+import belt.model.NodeBuild;
+import belt.model.NodeBuild.Phase;
 import belt.model.upgrade.Bundle;
-import belt.model.upgrade.NodeBuild;
-import belt.model.upgrade.NodeBuild.Phase;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.function.UnaryOperator;

@@ -1,7 +1,7 @@
 package belt.agent.upgrade;
 
+import belt.model.NodeBuild;
 import belt.model.upgrade.Bundle;
-import belt.model.upgrade.NodeBuild;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

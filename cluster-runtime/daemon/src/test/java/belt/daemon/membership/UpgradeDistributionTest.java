@@ -1,5 +1,6 @@
 package belt.daemon.membership;
 
+import belt.daemon.testkit.FakeInstallation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -9,9 +10,9 @@ import belt.core.Sha256;
 import belt.daemon.testkit.Await;
 import belt.daemon.testkit.TestCluster;
 import belt.daemon.testkit.TestNode;
+import belt.model.NodeBuild;
+import belt.model.NodeBuild.Phase;
 import belt.model.upgrade.Bundle;
-import belt.model.upgrade.NodeBuild;
-import belt.model.upgrade.NodeBuild.Phase;
 import belt.model.upgrade.UpgradeRequest;
 import belt.model.upgrade.WavePace;
 import belt.model.upgrade.WorkerUpgrade;
@@ -27,49 +28,7 @@ class UpgradeDistributionTest {
 
     private static final String CONTENT = "bundle".repeat(50_000);
     private static final Bundle BUNDLE =
-            new Bundle("2.0", "x86_64", Sha256.ofText(CONTENT), CONTENT.length(), "setup");
-
-    /// Restarts its node as the build that it has downloaded.
-    private static final class Disk implements Installation {
-        private final TestNode node;
-        private volatile NodeBuild build = NodeBuild.of("a".repeat(64), "setup");
-        private volatile String staged = "";
-        private volatile boolean held;
-
-        Disk(TestNode node, boolean held) {
-            this.node = node;
-            this.held = held;
-            node.machine().installedAs(this);
-            node.restart();
-        }
-
-        @Override
-        public NodeBuild read() {
-            return build;
-        }
-
-        @Override
-        public void stage(Bundle bundle, Archive archive) throws IOException, InterruptedException {
-            Await.until("the test lets it download", () -> !held);
-            staged = Sha256.ofFile(archive.fetch());
-        }
-
-        @Override
-        public void beginTrial(String upgrade, Bundle bundle, Duration timeout) {
-            build = NodeBuild.of(staged, "setup").at(upgrade, Phase.TRIAL);
-            Thread.ofPlatform().start(node::restart);
-        }
-
-        @Override
-        public void confirm() {
-            build = build.at(build.upgrade(), Phase.DONE);
-        }
-
-        @Override
-        public void revert() {
-            throw new AssertionError("the upgrade has stopped");
-        }
-    }
+            new Bundle("2.0", "x86_64", Sha256.ofText(CONTENT), CONTENT.length(), FakeInstallation.SETUP);
 
     private static Path archive(TestNode manager) {
         return manager.config().stateDir().resolve("upgrades").resolve(BUNDLE.digest());
@@ -83,8 +42,8 @@ class UpgradeDistributionTest {
     @Test
     void aWorkerGetsTheBundleFromAnotherWhenTheManagersCopiesAreDamaged() throws IOException {
         try (var cluster = TestCluster.builder().managers(2).workers(2).start()) {
-            var first = new Disk(cluster.node("node3"), false);
-            var second = new Disk(cluster.node("node4"), true);
+            var first = new FakeInstallation(cluster.node("node3"));
+            var second = new FakeInstallation(cluster.node("node4")); second.hold(true);
             Await.until(
                     "both builds are known",
                     () -> cluster.api().upgrades().builds().byNodeId().size() == 2);
@@ -100,7 +59,7 @@ class UpgradeDistributionTest {
                 assertThat(archive(cluster.node(manager))).hasContent(CONTENT);
                 Files.writeString(archive(cluster.node(manager)), "x" + CONTENT);
             }
-            second.held = false;
+            second.hold(false);
 
             Await.until(
                     "the end", () -> !cluster.api().upgrades().find("a").orElseThrow().isBusy());

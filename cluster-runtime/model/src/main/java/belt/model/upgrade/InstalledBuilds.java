@@ -1,6 +1,7 @@
 package belt.model.upgrade;
 
 import belt.model.Node;
+import belt.model.NodeBuild;
 import belt.model.NodeId;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -1,12 +1,12 @@
-package belt.model.upgrade;
+package belt.model;
 
 import java.util.List;
 
 /// What a node reports about its beltd, and about its last upgrade.
 ///
 /// @param digest of the bundle that it runs; empty if belt did not install it
-/// @param setup see {@link Bundle#setup}
-/// @param upgrade the name of the last {@link WorkerUpgrade} that it has worked on; empty if it is idle
+/// @param setup identifies the files outside the bundle that it needs
+/// @param upgrade the name of the last upgrade that it has worked on; empty if it is idle
 /// @param error why it has failed, in one line, which may be followed by the end of the daemon's log
 /// @param kept the digests of the bundles that it serves as a manager
 public record NodeBuild(
