@@ -15,7 +15,7 @@ has_systemd() {
 fail() {
     {
         echo "the new beltd $1; rolled back to beltd $previous"
-        if has_systemd; then journalctl -u beltd -n 5 -o cat --no-pager; else tail -n 5 "$root/var/log/belt/beltd.log"; fi
+        if has_systemd; then journalctl -t beltd -n 5 -o cat --no-pager; else tail -n 5 "$root/var/log/belt/beltd.log"; fi
     } >"$trial/failure" 2>/dev/null
 }
 

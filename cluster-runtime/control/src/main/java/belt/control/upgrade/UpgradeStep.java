@@ -42,7 +42,7 @@ final class UpgradeStep {
     private static final Duration SILENCE = Duration.ofMinutes(1);
 
     private static final String UNSAFE_BUNDLE =
-            "a majority of the managers does not have the bundle yet";
+            "the managers are copying the bundle";
 
     private final View view;
     private final String name;
