@@ -7,7 +7,6 @@ import belt.core.Sha256;
 import belt.core.tar.TarOutput;
 import belt.daemon.testkit.FakeInstallation;
 import belt.model.NodeState;
-import belt.model.upgrade.WorkerUpgrade;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -42,8 +41,14 @@ class SelfUpgradeTest {
     }
 
     private static String running(HostedCluster cluster) {
-        cluster.await("a wave", () -> cluster.api().upgrades().list().stream().anyMatch(each -> !each.value().wave().isEmpty()));
-        return cluster.belt("op ls -o 'template={{state}} {{id}}'").out.lines()
+        cluster.await(
+                "a wave",
+                () ->
+                        cluster.api().upgrades().list().stream()
+                                .anyMatch(each -> !each.value().wave().isEmpty()));
+        return cluster.belt("op ls -o 'template={{state}} {{id}}'")
+                .out
+                .lines()
                 .filter(line -> line.startsWith("running upgrade/"))
                 .findFirst()
                 .orElseThrow()
@@ -51,29 +56,37 @@ class SelfUpgradeTest {
     }
 
     private static boolean isStopped(HostedCluster cluster) {
-        return cluster.api().upgrades().list().stream().noneMatch(each -> each.value().isInForce() || each.value().isBusy());
+        return cluster.api().upgrades().list().stream()
+                .noneMatch(each -> each.value().isInForce() || each.value().isBusy());
     }
 
     @Test
     void stopsWhenAskedAndOtherwiseReachesEveryWorkerWithoutALogin() throws Exception {
         try (HostedCluster cluster = HostedCluster.start(3, "swarm join node1 'node[2:3]'")) {
             List<FakeInstallation> workers =
-                    Stream.of("node2", "node3").map(name -> new FakeInstallation(cluster.hosts().nodes().node(name))).toList();
-            cluster.await("their builds", () -> cluster.api().upgrades().builds().byNodeId().size() == 2);
+                    Stream.of("node2", "node3")
+                            .map(name -> new FakeInstallation(cluster.hosts().nodes().node(name)))
+                            .toList();
+            cluster.await(
+                    "their builds", () -> cluster.api().upgrades().builds().byNodeId().size() == 2);
             cluster.workers().forEach(name -> cluster.host(name).acceptLogins(false));
             String first = release(cluster, "2.0.0");
 
             workers.getFirst().hold(true);
-            Interruption.CTRL_C.cut(cluster, UPGRADE + "2.0.0", new Change("POST /belt/v1/upgrades", 1));
+            Interruption.CTRL_C.cut(
+                    cluster, UPGRADE + "2.0.0", new Change("POST /belt/v1/upgrades", 1));
             cluster.await("the end after Ctrl-C", () -> isStopped(cluster));
 
-            var cancelled = CompletableFuture.supplyAsync(() -> cluster.belt(143, UPGRADE + "2.0.0"));
+            var cancelled =
+                    CompletableFuture.supplyAsync(() -> cluster.belt(143, UPGRADE + "2.0.0"));
             String id = running(cluster);
             cluster.belt("op cancel " + id);
             assertThat(cancelled.get().err).contains("cancelled with belt op cancel");
-            assertThat(cluster.belt(1, "op attach " + id).err).contains("the upgrade was cancelled");
+            assertThat(cluster.belt(1, "op attach " + id).err)
+                    .contains("the upgrade was cancelled");
 
-            Interruption.KILL.cut(cluster, UPGRADE + "2.0.0", new Change("POST /belt/v1/upgrades", 1));
+            Interruption.KILL.interrupt(
+                    cluster, UPGRADE + "2.0.0", new Change("POST /belt/v1/upgrades", 1), () -> {});
             id = running(cluster);
             cluster.belt(6, "node upgrade --timeout 1s --version 1.0.1");
             workers.getFirst().hold(false);
@@ -83,13 +96,17 @@ class SelfUpgradeTest {
 
             String second = release(cluster, "3.0.0");
             cluster.host("node3").switchOff();
-            cluster.await("a node that is down", () -> cluster.node("node3").state() == NodeState.DOWN);
-            assertThat(cluster.belt(9, UPGRADE + "3.0.0").err).contains("1 of 2 nodes were not upgraded");
+            cluster.await(
+                    "a node that is down", () -> cluster.node("node3").state() == NodeState.DOWN);
+            assertThat(cluster.belt(9, UPGRADE + "3.0.0").err)
+                    .contains("1 of 2 nodes were not upgraded");
             assertThat(cluster.belt("op ls").out).containsOnlyOnce("workers that return get beltd");
             cluster.host("node3").switchOn();
-            cluster.await("it catches up", () -> workers.getLast().read().settledDigest().equals(second));
+            cluster.await(
+                    "it catches up", () -> workers.getLast().read().settledDigest().equals(second));
 
-            assertThat(cluster.belt(UPGRADE + "2.0.0 node2").err).contains("no longer get beltd 3.0.0");
+            assertThat(cluster.belt(UPGRADE + "2.0.0 node2").err)
+                    .contains("no longer get beltd 3.0.0");
             assertThat(workers).map(each -> each.read().digest()).containsExactly(first, second);
             assertThat(isStopped(cluster)).isTrue();
         }

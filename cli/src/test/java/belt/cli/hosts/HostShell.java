@@ -63,8 +63,9 @@ record HostShell(Host host, ChangeGate gate) {
                 script.equals("true")
                         || script.contains("cloud-init status")
                         || script.contains("-exec sha256sum") // so the whole bundle is sent
-                        || script.contains(NodePaths.UPGRADES) // the test gives the daemon the archive
- || script.startsWith("journalctl ")
+                        || script.contains(
+                                NodePaths.UPGRADES) // the test gives the daemon the archive
+                        || script.startsWith("journalctl ")
                         || script.contains("for d in /etc /opt")
                         || script.startsWith("mkdir -p /opt/belt && ");
         return printsNothing ? Result.DONE : step(script);
