@@ -168,8 +168,7 @@ class Life:
 
     def upgrade_workers(self, command: str, version: str) -> None:
         result = self.step(f"{command} -p 64 --version {version}", PARTLY_FAILED, name="upgrade")
-        # If a manager takes more than a second to respond, the search for one pings 16 machines.
-        self.require(result.ssh_commands == 0 and result.machines <= self.managers + 16, f"the upgrade contacted {result.machines} machines")
+        self.require(result.ssh_commands == 0 and result.machines <= self.managers + 4, f"the upgrade contacted {result.machines} machines")
         versions = bed.farm()["versions"]
         self.require(versions == {version: self.healthy()}, f"the workers run {versions} after the upgrade")
         self.require_ready("the upgrade")

@@ -11,12 +11,15 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 
 /// The machines that a command may call, in order of preference. Holds no state of its own.
 final class ApiCandidates {
     /// A search asks this many machines at once, so their order matters only in a larger cluster.
     static final int LIKELY = 16;
+
+    private static final int USUAL_MANAGERS = 3;
 
     private final ClusterState cluster;
     private final Inventory inventory;
@@ -63,6 +66,17 @@ final class ApiCandidates {
         return machines.stream()
                 .sorted(Comparator.comparing(each -> !first.contains(each.name())))
                 .toList();
+    }
+
+    /// The names of the machines that a search asks before all others: the known managers, or else the first few. Empty for a small cluster.
+    Set<String> likelyManagers() {
+        List<String> all = all().stream().map(Machine::name).toList();
+        if (all.size() <= LIKELY) {
+            return Set.of();
+        }
+        var known = new HashSet<>(targets.knownManagers().get());
+        known.retainAll(all);
+        return known.isEmpty() ? Set.copyOf(all.subList(0, USUAL_MANAGERS)) : known;
     }
 
     boolean knowsManagers() {

@@ -81,7 +81,7 @@ public final class Apis implements Connections.Kept {
         this.clients = clients;
         this.targets = targets;
         this.candidates = new ApiCandidates(cluster, targets, selection);
-        this.pings = new NodePings(clients, targets, out);
+        this.pings = new NodePings(clients, targets, candidates, out);
         this.choice = new ManagerChoice(cluster, clients, candidates, pings, expiryWarnings, out);
         this.failover = new ManagerFailover(choice, polling);
     }

@@ -7,6 +7,7 @@ import belt.provider.Machine;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -17,17 +18,17 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
-/// Pings machines until one is suitable: first only the preferred one, which nearly always answers, then the others,
-/// several at once. Does not wait for a silent machine while another one is suitable.
+/// Pings machines until one is suitable: first only the preferred one, which nearly always answers, then the likely
+/// managers, then the others, several at once. Does not wait for a silent machine while another one is suitable.
 ///
 /// @param <T> what an answer is
 final class FirstResponder<T> {
     private static final int MAX_PARALLEL = 16;
-    private static final int LIKELY_MANAGERS = 3;
-    private static final Duration MANAGERS_HEAD_START = Duration.ofSeconds(3);
+    private static final Duration MANAGERS_HEAD_START = Duration.ofSeconds(5);
 
     /// Once a manager without a leader has answered, the search for a better one has these limits. During an election there is none.
     private static final Duration SEARCH_FOR_BETTER = Duration.ofSeconds(5);
@@ -36,17 +37,21 @@ final class FirstResponder<T> {
 
     private final Function<Machine, T> ping;
     private final ToIntFunction<T> rank;
+    private final Supplier<Set<String>> managers;
     private final BlockingQueue<Outcome<T>> heard = new LinkedBlockingQueue<>();
     private final Map<String, BeltException> silent = new LinkedHashMap<>();
     private final Set<String> answered = new HashSet<>();
     private @Nullable T best;
-    private int running;
+    private final Set<String> running = new HashSet<>();
     private String preferred = "";
     private @Nullable BeltException refusal;
 
     /// @param ping throws Unreachable if a machine does not answer
     /// @param rank of an answer: 0 is suitable, 1 is acceptable after a short search, and the lower the better
-    FirstResponder(Function<Machine, T> ping, ToIntFunction<T> rank) {
+    /// @param managers the names of the machines that have to fail, or be silent for some seconds, before the others are asked
+    FirstResponder(
+            Function<Machine, T> ping, ToIntFunction<T> rank, Supplier<Set<String>> managers) {
+        this.managers = managers;
         this.ping = ping;
         this.rank = rank;
     }
@@ -63,7 +68,7 @@ final class FirstResponder<T> {
             start(open.remove());
             hear(heard.poll(headStart.toNanos(), TimeUnit.NANOSECONDS));
         }
-        if (machines.size() > MAX_PARALLEL) {
+        if (!hasSuitable() && !open.isEmpty()) {
             askLikelyManagers(open);
         }
         while (!hasAcceptable() && startMore(open)) {
@@ -87,10 +92,10 @@ final class FirstResponder<T> {
 
     /// @return whether an answer is outstanding
     private boolean startMore(Deque<Machine> open) {
-        while (running < MAX_PARALLEL && !open.isEmpty()) {
+        while (running.size() < MAX_PARALLEL && !open.isEmpty()) {
             start(open.remove());
         }
-        return running > 0;
+        return !running.isEmpty();
     }
 
     private boolean hasAcceptable() {
@@ -101,13 +106,13 @@ final class FirstResponder<T> {
         return best != null && rank.applyAsInt(best) == 0;
     }
 
-    /// Managers come first in the order. While they are merely busy, idle workers would otherwise be pinged by the hundred.
+    /// While the managers are merely busy, idle workers would otherwise be pinged by the hundred.
     private void askLikelyManagers(Deque<Machine> open) throws InterruptedException {
-        while (!hasSuitable() && running < LIKELY_MANAGERS) {
-            start(open.remove());
-        }
+        Set<String> likely = managers.get();
+        open.stream().filter(each -> likely.contains(each.name())).forEach(this::start);
+        open.removeIf(each -> likely.contains(each.name()));
         Deadline deadline = Deadline.in(MANAGERS_HEAD_START);
-        while (!hasSuitable() && running > 0 && !deadline.passed()) {
+        while (!hasSuitable() && !Collections.disjoint(running, likely) && !deadline.passed()) {
             hear(heard.poll(deadline.left().toNanos(), TimeUnit.NANOSECONDS));
         }
     }
@@ -123,7 +128,7 @@ final class FirstResponder<T> {
     }
 
     private void start(Machine machine) {
-        running++;
+        running.add(machine.name());
         // A virtual thread would make every command start the scheduler and the socket poller.
         Thread.ofPlatform()
                 .daemon()
@@ -146,7 +151,7 @@ final class FirstResponder<T> {
         if (outcome == null) {
             return; // the head start is over
         }
-        running--;
+        running.remove(outcome.node());
         if (outcome instanceof Outcome.Done<T>(var node, var answer)) {
             answered.add(node);
             if (best == null || rank.applyAsInt(answer) < rank.applyAsInt(best)) {

@@ -25,9 +25,11 @@ final class NodePings {
 
     private final ApiClients clients;
     private final Targets targets;
+    private final ApiCandidates candidates;
     private final Reporter out;
 
-    NodePings(ApiClients clients, Targets targets, Reporter out) {
+    NodePings(ApiClients clients, Targets targets, ApiCandidates candidates, Reporter out) {
+        this.candidates = candidates;
         this.clients = clients;
         this.targets = targets;
         this.out = out;
@@ -48,7 +50,8 @@ final class NodePings {
         var responder =
                 new FirstResponder<Reached>(
                         machine -> pinged(machine, clients.patience(machine, running::get)),
-                        Reached::rank);
+                        Reached::rank,
+                        candidates::likelyManagers);
         try {
             return new Search(responder.run(machines, headStart), responder);
         } finally {
@@ -59,7 +62,10 @@ final class NodePings {
     Optional<Reached> findBest(List<Machine> machines, Patience patience)
             throws InterruptedException {
 
-        return new FirstResponder<Reached>(machine -> pinged(machine, patience), Reached::rank)
+        return new FirstResponder<Reached>(
+                        machine -> pinged(machine, patience),
+                        Reached::rank,
+                        candidates::likelyManagers)
                 .run(machines, Duration.ofMillis(HEAD_START.toMillis() / 2));
     }
 
@@ -70,7 +76,8 @@ final class NodePings {
             return new FirstResponder<Reached>(
                             machine ->
                                     pinged(machine, clients.briefPatience(machine, running::get)),
-                            Reached::rank)
+                            Reached::rank,
+                            candidates::likelyManagers)
                     .run(machines, HEAD_START)
                     .filter(Reached::manager);
         } catch (BeltException e) {

@@ -11,6 +11,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
@@ -46,7 +48,8 @@ class FirstResponderTest {
                             assertThat(machine.name()).isEqualTo("a");
                             return 0;
                         },
-                        rank -> rank);
+                        rank -> rank,
+                        Set::of);
         assertThat(search.run(List.of(machine("a"), machine("b")), TIMEOUT)).contains(0);
     }
 
@@ -63,11 +66,47 @@ class FirstResponderTest {
                                 default -> 2;
                             };
                         },
-                        rank -> rank);
+                        rank -> rank,
+                        () -> Set.of("0", "1", "2"));
         var machines = IntStream.range(0, 100).mapToObj(i -> machine("" + i)).toList();
         assertThat(search.run(machines, Duration.ZERO)).contains(0);
         assertThat(pings).hasValueLessThanOrEqualTo(3);
         over.countDown();
+    }
+
+    @Test
+    void asksOnlyTheManagersWhereverTheyAreInTheOrder() throws Exception {
+        Set<String> asked = ConcurrentHashMap.newKeySet();
+        var search =
+                new FirstResponder<Integer>(
+                        machine -> {
+                            asked.add(machine.name());
+                            return machine.name().equals("9") ? 0 : never(machine);
+                        },
+                        rank -> rank,
+                        () -> Set.of("0", "9"));
+        var machines = IntStream.range(0, 16).mapToObj(i -> machine("" + i)).toList();
+
+        assertThat(search.run(machines, Duration.ofMillis(10))).contains(0);
+        assertThat(asked).isSubsetOf("0", "9");
+        over.countDown();
+    }
+
+    @Test
+    void asksTheOthersOnceTheManagersHaveFailed() throws Exception {
+        var search =
+                new FirstResponder<Integer>(
+                        machine -> {
+                            if (machine.name().equals("a")) {
+                                throw silent(machine);
+                            }
+                            return 0;
+                        },
+                        rank -> rank,
+                        () -> Set.of("a"));
+
+        assertThat(search.run(List.of(machine("b"), machine("a")), Duration.ZERO)).contains(0);
+        assertThat(search.silent()).containsOnlyKeys("a");
     }
 
     @Test
@@ -83,7 +122,8 @@ class FirstResponderTest {
                                 default -> 2;
                             };
                         },
-                        rank -> rank);
+                        rank -> rank,
+                        () -> Set.of("0", "1", "2"));
         var machines = IntStream.range(0, 3000).mapToObj(i -> machine("" + i)).toList();
 
         assertThat(search.run(machines, Duration.ZERO)).contains(1);
@@ -95,7 +135,9 @@ class FirstResponderTest {
     void nobodyWaitsForASilentOne() throws Exception {
         var search =
                 new FirstResponder<Integer>(
-                        machine -> machine.name().equals("c") ? 0 : never(machine), rank -> rank);
+                        machine -> machine.name().equals("c") ? 0 : never(machine),
+                        rank -> rank,
+                        Set::of);
         List<Machine> machines = List.of(machine("a"), machine("b"), machine("c"));
         assertThat(search.run(machines, Duration.ofMillis(10))).contains(0);
         assertThat(search.answered(machines.getFirst())).isFalse();
@@ -115,7 +157,8 @@ class FirstResponderTest {
                             }
                             return rank;
                         },
-                        rank -> rank);
+                        rank -> rank,
+                        Set::of);
         List<Machine> machines =
                 IntStream.rangeClosed('a', 'z')
                         .mapToObj(letter -> machine(Character.toString(letter)))
@@ -133,7 +176,8 @@ class FirstResponderTest {
                             throw new BeltException.MissingCredentials(
                                     CoreProblem.DEADLINE, "not let in");
                         },
-                        rank -> rank);
+                        rank -> rank,
+                        Set::of);
         assertThatThrownBy(() -> search.run(List.of(machine("a")), Duration.ZERO))
                 .isInstanceOf(BeltException.MissingCredentials.class);
     }
@@ -158,7 +202,8 @@ class FirstResponderTest {
                             throw new BeltException.NotFound(
                                     CoreProblem.DEADLINE, "page not found");
                         },
-                        rank -> rank);
+                        rank -> rank,
+                        Set::of);
         List<Machine> machines =
                 IntStream.rangeClosed('a', 'z')
                         .mapToObj(letter -> machine(Character.toString(letter)))
@@ -173,7 +218,8 @@ class FirstResponderTest {
                         machine -> {
                             throw silent(machine);
                         },
-                        rank -> rank);
+                        rank -> rank,
+                        Set::of);
         assertThat(search.run(List.of(machine("a")), TIMEOUT)).isEqualTo(Optional.empty());
         assertThat(search.silent()).containsOnlyKeys("a");
     }
