@@ -136,6 +136,12 @@ public record BundleArchives(Path directory, Path shared, Client client) {
         }
     }
 
+    /// Frees the space of an archive that this node cannot install.
+    void discard(Bundle bundle) throws IOException {
+        Files.deleteIfExists(directory.resolve(bundle.digest()));
+        Files.deleteIfExists(shared.resolve(bundle.digest()));
+    }
+
     /// Deletes all other archives, unless they are new.
     void retain(Collection<String> digests, Instant now) throws IOException {
         if (!Files.isDirectory(directory)) {

@@ -17,7 +17,6 @@ import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Comparator;
-import java.util.List;
 import java.util.Optional;
 
 /// The bundles in `/opt/belt`. Every init system starts `current/bin/beltd`, and each change of that link is one rename to a directory that
@@ -130,16 +129,8 @@ public final class LocalInstallation implements Installation {
         }
         Path fetched = archive.fetch();
         requireUnchanged();
-        removeOtherBundles();
-        Path incoming =
-                bundles.resolve(
-                        ".incoming"); // the script deletes it, and other workers still need the
-        // archive
-        Files.deleteIfExists(incoming);
-        Files.createSymbolicLink(incoming, fetched);
-        Path runtime =
-                bundles.resolve(running)
-                        .resolve("runtime"); // a link where the bundle's Java cannot run
+        // A link where the bundle's Java cannot run.
+        Path runtime = bundles.resolve(running).resolve("runtime");
         String systemJava =
                 Files.isSymbolicLink(runtime) ? Files.readSymbolicLink(runtime).toString() : "";
         run(
@@ -147,10 +138,11 @@ public final class LocalInstallation implements Installation {
                 Command.of(
                         "sh",
                         "-c",
-                        UnpackScript.of(
+                        UnpackScript.beside(
+                                running,
                                 bundles.toString(),
                                 directory,
-                                incoming.toString(),
+                                fetched.toAbsolutePath().toString(),
                                 systemJava,
                                 bundle.digest())));
     }
@@ -178,37 +170,6 @@ public final class LocalInstallation implements Installation {
         if (!pointsTo(running) || !digestOf(running).equals(build.digest())) {
             throw new IOException(
                     "another beltd than the running one is installed; belt repair corrects that");
-        }
-    }
-
-    /// A bundle is renamed first, so that none is left half deleted under its own name.
-    private void removeOtherBundles() throws IOException {
-        for (Path each : list(bundles)) {
-            String name = String.valueOf(each.getFileName());
-            if (name.startsWith(".new-") || name.startsWith(".old-")) {
-                delete(each);
-            }
-        }
-        for (Path each : list(bundles)) {
-            String name = String.valueOf(each.getFileName());
-            if (!name.equals(running)
-                    && !name.startsWith(".")
-                    && !Files.isSymbolicLink(each)
-                    && !digestOf(name).isEmpty()) {
-                Path old =
-                        Files.move(
-                                each,
-                                bundles.resolve(".old-" + name),
-                                StandardCopyOption.ATOMIC_MOVE);
-                AtomicFile.syncFolder(bundles);
-                delete(old);
-            }
-        }
-    }
-
-    private static List<Path> list(Path directory) throws IOException {
-        try (var entries = Files.list(directory)) {
-            return entries.toList();
         }
     }
 

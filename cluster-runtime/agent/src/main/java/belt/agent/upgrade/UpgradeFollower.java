@@ -186,7 +186,8 @@ public final class UpgradeFollower implements AutoCloseable {
         }
     }
 
-    private void install(Installation machine, Install order) throws InterruptedException {
+    private void install(Installation machine, Install order)
+            throws IOException, InterruptedException {
         String upgrade = order.upgrade();
         Bundle bundle = order.bundle();
         Phase phase = build.phaseIn(upgrade);
@@ -214,6 +215,9 @@ public final class UpgradeFollower implements AutoCloseable {
             }
         } catch (IOException | BeltException e) {
             fail(upgrade, "cannot install the bundle: " + e.getMessage());
+            if (bundle.findFault().isEmpty()) { // otherwise its digest may be any path
+                archives.discard(bundle); // the disk may be full
+            }
         }
     }
 

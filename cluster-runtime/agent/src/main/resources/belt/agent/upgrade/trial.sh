@@ -28,8 +28,9 @@ is_abandoned() {
     fi
 }
 
+# The supervisor records the exit code before it ends, and would ignore a mere start until then.
 start_again() {
-    if has_systemd; then systemctl start --no-block beltd; else "$root/etc/belt/supervise" start beltd; fi
+    if has_systemd; then systemctl start --no-block beltd; else "$root/etc/belt/supervise" restart beltd; fi
 }
 
 # Only a start of this script switches back, because no daemon runs then. $$ is the daemon.

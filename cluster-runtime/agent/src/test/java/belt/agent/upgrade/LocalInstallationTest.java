@@ -4,8 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import belt.agent.testing.Wait;
+import belt.api.UpgradeMessage.Install;
+import belt.api.UpgradeMessage.Orders;
 import belt.core.Sha256;
+import belt.core.shell.UnpackScript;
 import belt.core.tar.TarOutput;
+import belt.linux.Command;
 import belt.model.NodeBuild;
 import belt.model.NodeBuild.Phase;
 import belt.model.upgrade.Bundle;
@@ -20,6 +24,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.AfterEach;
@@ -177,7 +182,7 @@ class LocalInstallationTest {
         program("etc/belt/supervise", "echo \"$*\" >" + root + "/asked");
         write("run/belt/beltd.last", "2\n");
 
-        assertStartedAgain("start beltd");
+        assertStartedAgain("restart beltd");
     }
 
     @Test
@@ -224,6 +229,53 @@ class LocalInstallationTest {
                 .isInstanceOf(IOException.class);
         assertThat(root.resolve("opt/belt").toFile().list())
                 .containsExactlyInAnyOrder("1.0", "current");
+    }
+
+    @Test
+    void anArchiveThatCannotBeUnpackedIsDeleted() throws Exception {
+        String digest = Sha256.ofText("not an archive");
+        Path archive = write("upgrades/" + digest, "not an archive");
+        var order =
+                new Install(
+                        "u1",
+                        new Bundle("2.0", "x86_64", digest, 14, "setup"),
+                        false,
+                        LONG,
+                        List.of());
+        try (var follower =
+                new UpgradeFollower(
+                        Optional.of(daemonOf("1.0")),
+                        new BundleArchives(
+                                root.resolve("upgrades"),
+                                root.resolve("bundles"),
+                                (_, _) -> Optional.empty()),
+                        List::of,
+                        _ -> true,
+                        InstantSource.system())) {
+            follower.start();
+            follower.received(new Orders(order, List.of()));
+
+            Wait.until("the archive is gone", () -> !Files.exists(archive));
+            assertThat(follower.build().error()).contains("cannot unpack the bundle");
+        }
+    }
+
+    @Test
+    void aScriptThatHasOutlivedItsDaemonChangesNothing() throws Exception {
+        Bundle bundle = stage("2.0", "echo new");
+        Path mark = write("opt/belt/2.0/mark", "");
+        assertThat(unpackLate("2.0", bundle)).isZero();
+
+        daemonOf("1.0").beginTrial("u1", bundle, LONG);
+        assertThat(unpackLate("1.5", bundle)).isOne();
+        assertThat(mark).exists();
+    }
+
+    private int unpackLate(String version, Bundle bundle) throws InterruptedException {
+        String script =
+                UnpackScript.beside(
+                        "1.0", root + "/opt/belt", version, root + "/archive", "", bundle.digest());
+        return Command.of("sh", "-c", script).run().exit();
     }
 
     @Test

@@ -1,13 +1,32 @@
 #!/bin/sh
 # Installs a node bundle. The archive's file .copies lists the files to copy or patch from an installed version.
-: "${bundles?}" "${version?}" "${archive?}" "${runtime?}" "${sha256?}"
+# A daemon that upgrades itself sets $running to its own directory. The archive is then kept, and all other bundles are removed.
+: "${bundles?}" "${version?}" "${archive?}" "${runtime?}" "${sha256?}" "${running?}"
 set -e
 cd "$bundles"
-# The node itself and an operator may both be installing.
+# The node itself and an operator may both be installing, and this script can outlive the daemon that started it.
 exec 9<.
 ! command -v flock >/dev/null || flock 9
+if [ -n "$running" ]; then
+    if [ "$(readlink -f current)" != "$(readlink -f "$running")" ]; then
+        echo "another beltd than the running one was installed meanwhile" >&2
+        exit 1
+    fi
+    [ "$(cat "$version/.sha256" 2>/dev/null)" != "$sha256" ] || exit 0
+    rm -rf .new-* .old-*
+    # An installation over SSH writes .fallback first, and may not have linked its bundle yet.
+    if [ -z "$(find .fallback -mmin -5 2>/dev/null)" ]; then
+        for other in *; do
+            if [ "$other" != "$running" ] && [ ! -L "$other" ] && [ -s "$other/.sha256" ]; then
+                mv -- "$other" ".old-$other" # so that none is left half deleted under its own name
+                sync .
+                rm -rf ".old-$other"
+            fi
+        done
+    fi
+fi
 rm -rf ".new-$version" ".old-$version"
-trap 'rm -rf ".new-$version" "$archive"' EXIT # also on a full disk
+trap 'rm -rf ".new-$version"; [ -n "$running" ] || rm -f "$archive"' EXIT # also on a full disk
 mkdir -m 755 ".new-$version"
 tar -xzf "$archive" -C ".new-$version" --no-same-owner
 touch ".new-$version/.copies"
