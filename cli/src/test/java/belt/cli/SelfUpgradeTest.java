@@ -2,7 +2,10 @@ package belt.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import belt.cli.command.Tree;
 import belt.cli.hosts.ChangeGate.Change;
+import belt.cli.term.Interrupts;
+import belt.cli.term.Signal;
 import belt.core.Sha256;
 import belt.core.tar.TarOutput;
 import belt.daemon.testkit.FakeInstallation;
@@ -25,11 +28,12 @@ class SelfUpgradeTest {
     private static final String UPGRADE = "node upgrade --version ";
 
     /// @return the digest
-    private static String release(HostedCluster cluster, String version) throws IOException {
+    private static String release(HostedCluster cluster, String version, String setup)
+            throws IOException {
         Path archive = cluster.folder().resolve("bundle/beltd-" + version + "-linux-amd64.tar.gz");
         try (var out = new GZIPOutputStream(Files.newOutputStream(archive))) {
             var tar = new TarOutput(out);
-            tar.file("SETUP", FakeInstallation.SETUP.getBytes(StandardCharsets.UTF_8));
+            tar.file("SETUP", setup.getBytes(StandardCharsets.UTF_8));
             tar.file("VERSION", version.getBytes(StandardCharsets.UTF_8));
             tar.finish();
         }
@@ -60,6 +64,16 @@ class SelfUpgradeTest {
                 .noneMatch(each -> each.value().isInForce() || each.value().isBusy());
     }
 
+    private static void interruptRepetition(HostedCluster cluster, String line) throws Exception {
+        BeltRun run = cluster.operator();
+        var interrupts = new CompletableFuture<Interrupts>();
+        run.tree = new Tree(List.of(new Interruption.Tapped(run.tree, interrupts)));
+        var exit = CompletableFuture.supplyAsync(() -> run.run(HostedCluster.words(line)));
+        cluster.await("it follows", () -> run.errSoFar().contains("the leader is upgrading"));
+        Signal.ctrlC(interrupts.get());
+        assertThat(exit.get()).isEqualTo(130);
+    }
+
     @Test
     void stopsWhenAskedAndOtherwiseReachesEveryWorkerWithoutALogin() throws Exception {
         try (HostedCluster cluster = HostedCluster.start(3, "swarm join node1 'node[2:3]'")) {
@@ -70,7 +84,7 @@ class SelfUpgradeTest {
             cluster.await(
                     "their builds", () -> cluster.api().upgrades().builds().byNodeId().size() == 2);
             cluster.workers().forEach(name -> cluster.host(name).acceptLogins(false));
-            String first = release(cluster, "2.0.0");
+            String first = release(cluster, "2.0.0", FakeInstallation.SETUP);
 
             workers.getFirst().hold(true);
             Interruption.CTRL_C.cut(
@@ -87,6 +101,12 @@ class SelfUpgradeTest {
 
             Interruption.KILL.interrupt(
                     cluster, UPGRADE + "2.0.0", new Change("POST /belt/v1/upgrades", 1), () -> {});
+            running(cluster);
+            interruptRepetition(cluster, UPGRADE + "2.0.0");
+            cluster.await("the end after Ctrl-C on the repeated command", () -> isStopped(cluster));
+
+            Interruption.KILL.interrupt(
+                    cluster, UPGRADE + "2.0.0", new Change("POST /belt/v1/upgrades", 1), () -> {});
             id = running(cluster);
             cluster.belt(6, "node upgrade --timeout 1s --version 1.0.1");
             workers.getFirst().hold(false);
@@ -94,7 +114,7 @@ class SelfUpgradeTest {
             assertThat(workers).allMatch(each -> each.read().digest().equals(first));
             assertThat(cluster.belt(UPGRADE + "2.0.0").out).contains("nothing to do");
 
-            String second = release(cluster, "3.0.0");
+            String second = release(cluster, "3.0.0", FakeInstallation.SETUP);
             cluster.host("node3").switchOff();
             cluster.await(
                     "a node that is down", () -> cluster.node("node3").state() == NodeState.DOWN);
@@ -108,6 +128,13 @@ class SelfUpgradeTest {
             assertThat(cluster.belt(UPGRADE + "2.0.0 node2").err)
                     .contains("no longer get beltd 3.0.0");
             assertThat(workers).map(each -> each.read().digest()).containsExactly(first, second);
+            assertThat(isStopped(cluster)).isTrue();
+
+            cluster.belt(UPGRADE + "3.0.0");
+            assertThat(isStopped(cluster)).isFalse();
+            cluster.workers().forEach(name -> cluster.host(name).acceptLogins(true));
+            release(cluster, "4.0.0", "another unit");
+            assertThat(cluster.belt(UPGRADE + "4.0.0").err).contains("no longer get beltd 3.0.0");
             assertThat(isStopped(cluster)).isTrue();
         }
     }

@@ -46,7 +46,7 @@ public final class UpgradeClient {
         api.post(PATH, JsonObject.empty().put(payload, "Payload"));
     }
 
-    /// Has no effect on an upgrade that is not in force.
+    /// Also keeps an upgrade of this name from starting later.
     public void cancel(String name) {
         api.post(PATH + "/cancel", JsonObject.empty().put(name, "Name"));
     }

@@ -5,6 +5,7 @@ import belt.core.BeltException;
 import belt.model.ClusterRestore;
 import belt.model.Role;
 import belt.model.TypedResource;
+import belt.model.upgrade.Bundle;
 import belt.model.upgrade.UpgradeRequest;
 import belt.model.upgrade.UpgradeRequest.Selection;
 import belt.model.upgrade.WorkerUpgrade;
@@ -16,6 +17,7 @@ import belt.store.Store;
 import belt.store.View;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -88,40 +90,54 @@ public final class UpgradeOps {
         return actions;
     }
 
-    /// An autoscaler may still create machines with a build that an earlier upgrade has replaced.
+    /// An autoscaler may still create machines with a build that an earlier upgrade, or an earlier attempt at this one, has replaced.
     private static List<String> replaced(
             View view, List<TypedResource<WorkerUpgrade>> others, UpgradeRequest request) {
+        List<String> wanted = request.bundles().stream().map(Bundle::digest).toList();
         var digests = new LinkedHashSet<String>();
         view.nodes().stream()
                 .filter(node -> node.role() == Role.WORKER)
                 .forEach(node -> digests.add(node.description().installed().digest()));
         others.stream()
                 .map(TypedResource::value)
-                .filter(WorkerUpgrade::standing)
+                .filter(each -> each.standing() || !Collections.disjoint(each.digests(), wanted))
                 .flatMap(each ->
                         Stream.concat(each.digests().stream(), each.terms().replaced().stream()))
                 .limit(MAX_INHERITED)
                 .forEach(digests::add);
         digests.remove("");
-        request.bundles().forEach(each -> digests.remove(each.digest()));
+        wanted.forEach(digests::remove);
         return List.copyOf(digests);
     }
 
-    /// No further worker installs its bundles. Has no effect on an upgrade that is not in force, or does not exist.
-    public void cancel(String name) {
+    /// No further worker installs its bundles. An unknown name is stored as cancelled, because the request that starts it may still arrive.
+    public synchronized void cancel(String name) {
         String why =
                 "the upgrade was cancelled"
                         + ChangeAuthor.current().map(author -> " by " + author.name()).orElse("");
         commitAll(view ->
                 view.resource(WorkerUpgrade.KIND, name)
-                        .map(WorkerUpgrade.KIND::typed)
-                        .filter(each -> each.value().isInForce())
-                        .map(each -> {
-                            var change = new UpgradeChange(view, each, clock.instant());
-                            change.stop(State.CANCELLED, why);
-                            return change.actions();
-                        })
-                        .orElse(List.of()));
+                        .map(each -> stop(view, WorkerUpgrade.KIND.typed(each), why))
+                        .orElseGet(() -> forestall(name, why)));
+    }
+
+    private List<Action> stop(View view, TypedResource<WorkerUpgrade> stored, String why) {
+        var change = new UpgradeChange(view, stored, clock.instant());
+        if (change.isInForce()) {
+            change.stop(State.CANCELLED, why);
+        }
+        return change.actions();
+    }
+
+    private List<Action> forestall(String name, String why) {
+        Optional<ChangeAuthor> author = ChangeAuthor.current();
+        WorkerUpgrade upgrade =
+                WorkerUpgrade.cancelledBeforeStart(
+                        author.map(ChangeAuthor::name).orElse(""),
+                        author.map(ChangeAuthor::command).orElse(""),
+                        why,
+                        clock.instant());
+        return List.of(new Action.PutResource(WorkerUpgrade.KIND.encode(name, upgrade), 0));
     }
 
     /// After a conflict the next transaction is derived from the new state.

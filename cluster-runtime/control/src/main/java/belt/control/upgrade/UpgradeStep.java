@@ -41,8 +41,7 @@ final class UpgradeStep {
     /// A command that has not reported for this long is gone.
     private static final Duration SILENCE = Duration.ofMinutes(1);
 
-    private static final String UNSAFE_BUNDLE =
-            "the managers are copying the bundle";
+    private static final String UNSAFE_BUNDLE = "the managers are copying the bundle";
 
     private final View view;
     private final String name;

@@ -190,6 +190,33 @@ class WorkerUpgradesTest {
     }
 
     @Test
+    void aStartThatItsCancellationHasOvertakenHasNoEffect() {
+        world.cancel("a");
+        world.start("a", NEW, PACE);
+        world.idle();
+
+        assertThat(world.upgrade("a").state()).isEqualTo(State.CANCELLED);
+        assertThat(world.running(OLD)).hasSize(12);
+    }
+
+    @Test
+    void aSecondAttemptAlsoReplacesTheBuildsThatOnlyTheFirstHasSeen() {
+        var rare = UpgradedCluster.bundle("0.9");
+        world.worker("w1").install(rare);
+        world.worker("w2").fault = Fault.EXITS;
+        world.idle();
+        world.start("a", NEW, PACE);
+        assertThat(world.finish("a").state()).isEqualTo(State.FAILED);
+        world.worker("w2").fault = Fault.NONE;
+        world.start("b", NEW, PACE);
+        world.finish("b");
+
+        world.join("late", rare);
+        world.idle();
+        assertThat(world.running(NEW)).hasSize(13);
+    }
+
+    @Test
     void anUpgradeFromABackupDoesNotResume() {
         world.start("a", NEW, PACE);
         world.cluster.propose(

@@ -37,9 +37,13 @@ public record UpgradeRequest(
         nodes = List.copyOf(nodes);
     }
 
+    public static boolean isName(String text) {
+        return text.matches("[a-z0-9]{1,25}");
+    }
+
     /// Why it is invalid; empty if it is valid.
     public Optional<String> findFault() {
-        if (!name.matches("[a-z0-9]{1,25}")) {
+        if (!isName(name)) {
             return Optional.of("invalid upgrade name '" + name + "'");
         }
         if (bundles.isEmpty()

@@ -87,6 +87,22 @@ public record WorkerUpgrade(
                 terms, State.RUNNING, false, now, List.of(), 0, 0, 0, List.of(), "");
     }
 
+    /// It has no bundles, and only reserves its name.
+    public static WorkerUpgrade cancelledBeforeStart(
+            String who, String command, String note, Instant now) {
+        var terms =
+                new Terms(
+                        who,
+                        command,
+                        List.of(),
+                        List.of(),
+                        new WavePace(0, 1, 0),
+                        Duration.ZERO,
+                        "");
+        return new WorkerUpgrade(
+                terms, State.CANCELLED, false, now, List.of(), 0, 0, 0, List.of(), note);
+    }
+
     /// The ID by which `belt op` knows the upgrade of this name. It also announces the restarts of its nodes.
     public static String operationId(String name) {
         return KIND.name() + "/" + name;

@@ -56,7 +56,11 @@ public final class UpgradesApi {
     private static void cancel(
             Exchange exchange, List<String> parts, LocalNode.Standing.Leading leading)
             throws IOException, InterruptedException {
-        leading.control().cancelUpgrade(Requests.body(exchange).text("Name"));
+        String name = Requests.body(exchange).text("Name");
+        if (!UpgradeRequest.isName(name)) {
+            throw ApiError.badRequest("invalid upgrade name '" + name + "'");
+        }
+        leading.control().cancelUpgrade(name);
         exchange.empty(204);
     }
 

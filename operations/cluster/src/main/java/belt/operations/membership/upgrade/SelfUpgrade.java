@@ -33,6 +33,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -49,7 +50,8 @@ public record SelfUpgrade(
         StopRequest stop,
         Runnable cancelled) {
 
-    /// Waits for an upgrade whose command is gone. If that installs this command's bundles, its failure is this command's.
+    /// Waits for an upgrade whose command is gone. If that installs this command's bundles, its failure is this command's, and
+    /// Ctrl-C stops it.
     ///
     /// @throws BeltException.Conflict if any other upgrade takes longer than the timeout
     public void awaitEarlier() throws InterruptedException {
@@ -60,7 +62,7 @@ public record SelfUpgrade(
                 out.say("waiting: the leader is upgrading the workers (" + id + ")");
                 if (upgrade.state() == WorkerUpgrade.State.RUNNING
                         && upgrade.terms().bundles().stream().allMatch(this::isOwn)) {
-                    operations.follow(id, Progress.ofNotes(out::say));
+                    adopt(earlier.name());
                 } else if (!operations
                         .polling()
                         .until(() ->
@@ -78,6 +80,15 @@ public record SelfUpgrade(
         }
     }
 
+    private void adopt(String name) throws InterruptedException {
+        try {
+            operations.follow(WorkerUpgrade.operationId(name), Progress.ofNotes(out::say));
+        } catch (InterruptedException e) {
+            cancel(name);
+            throw e;
+        }
+    }
+
     private boolean isOwn(Bundle bundle) {
         return findDigest(bundle.architecture()).equals(Optional.of(bundle.digest()));
     }
@@ -88,12 +99,26 @@ public record SelfUpgrade(
 
     /// The leader must not take back a downgrade.
     void endContraryCatchUp(Progress progress) throws InterruptedException {
+        endCatchUp((terms, digest) -> terms.replaced().contains(digest), progress);
+    }
+
+    /// For an upgrade of all workers in which the leader has no part, so that it would not replace the standing one.
+    void endOutdatedCatchUp(Progress progress) throws InterruptedException {
+        endCatchUp(
+                (terms, digest) ->
+                        terms.bundles().stream().noneMatch(each -> each.digest().equals(digest)),
+                progress);
+    }
+
+    /// @param conflicts whether a standing upgrade conflicts with this command's bundle for one of its architectures
+    private void endCatchUp(BiPredicate<WorkerUpgrade.Terms, String> conflicts, Progress progress)
+            throws InterruptedException {
         for (TypedResource<WorkerUpgrade> each : operations.stored()) {
             WorkerUpgrade.Terms terms = each.value().terms();
             if (each.value().standing()
                     && terms.bundles().stream()
                             .flatMap(bundle -> findDigest(bundle.architecture()).stream())
-                            .anyMatch(terms.replaced()::contains)) {
+                            .anyMatch(digest -> conflicts.test(terms, digest))) {
                 operations.stop(each.name());
                 progress.note(
                         "workers that return no longer get beltd "
@@ -135,6 +160,11 @@ public record SelfUpgrade(
             upgrade = operations.await(request.name(), progress, shown);
         } catch (InterruptedException e) {
             cancel(request.name());
+            throw e;
+        } catch (BeltException e) {
+            if (stop.requested()) { // a request without a response may still take effect
+                cancel(request.name());
+            }
             throw e;
         }
         if (upgrade.state() == WorkerUpgrade.State.CANCELLED) {

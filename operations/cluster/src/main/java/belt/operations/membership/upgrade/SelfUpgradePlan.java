@@ -18,6 +18,7 @@ import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,9 +29,14 @@ import java.util.stream.Stream;
 /// @param workers those that are not down, and run another build
 /// @param absent the same for those that are down; they catch up when they return
 /// @param current names of workers that need no upgrade
-/// @param everyWorker whether the operator has named no nodes
+/// @param everyWorker whether the command upgrades all workers
+/// @param targets one for each architecture. With `everyWorker` also for those whose workers are up to date, because others may join
 public record SelfUpgradePlan(
-        List<Worker> workers, List<Worker> absent, List<String> current, boolean everyWorker) {
+        List<Worker> workers,
+        List<Worker> absent,
+        List<String> current,
+        boolean everyWorker,
+        List<Target> targets) {
 
     /// A bundle as the operator has it, and as the cluster records it.
     record Target(NodeBundle archive, Bundle bundle) {
@@ -78,27 +84,36 @@ public record SelfUpgradePlan(
             NodeBundles bundles,
             boolean named) {
         Map<String, NodeSummary> byName = nodes.byName();
-        var targets = new HashMap<String, Optional<Target>>();
+        var byArchitecture = new HashMap<String, Optional<Target>>();
+        var targets = new LinkedHashSet<Target>();
         var workers = new ArrayList<Worker>();
         var absent = new ArrayList<Worker>();
         var current = new ArrayList<String>();
         for (Machine machine : machines) {
             NodeSummary node = byName.get(machine.name());
             Build build = node == null ? null : builds.get(node.id());
-            if (node == null || build == null || !isFreeWorker(node)) {
+            if (node == null || build == null || node.manager()) {
+                continue;
+            }
+            Optional<Target> fitting =
+                    byArchitecture
+                            .computeIfAbsent(
+                                    node.description().platform().architecture(),
+                                    arch -> bundles.find(arch).map(Target::of))
+                            .filter(target -> target.bundle().setup().equals(build.setup()));
+            if (!named) {
+                fitting.ifPresent(targets::add);
+            }
+            if (!isFreeWorker(node)) {
                 continue;
             }
             Optional<Worker> worker =
-                    targets.computeIfAbsent(
-                                    node.description().platform().architecture(),
-                                    arch -> bundles.find(arch).map(Target::of))
-                            .filter(target -> target.bundle().setup().equals(build.setup()))
-                            .map(target ->
-                                    new Worker(
-                                            machine,
-                                            node,
-                                            build.version().replaceFirst("\\+[^+]*$", ""),
-                                            target));
+                    fitting.map(target ->
+                            new Worker(
+                                    machine,
+                                    node,
+                                    build.version().replaceFirst("\\+[^+]*$", ""),
+                                    target));
             if (NodeUpgradePlan.isDown(node)) {
                 worker.filter(each -> !named && !each.isUpgraded(builds)).ifPresent(absent::add);
             } else if (worker.filter(each -> each.isUpgraded(builds)).isPresent()) {
@@ -107,14 +122,18 @@ public record SelfUpgradePlan(
                 worker.ifPresent(workers::add);
             }
         }
+        workers.forEach(each -> targets.add(each.target()));
         return new SelfUpgradePlan(
-                List.copyOf(workers), List.copyOf(absent), List.copyOf(current), !named);
+                List.copyOf(workers),
+                List.copyOf(absent),
+                List.copyOf(current),
+                !named,
+                List.copyOf(targets));
     }
 
     private static boolean isFreeWorker(NodeSummary node) {
         NodeOperations operations = node.operations();
-        return !node.manager()
-                && node.role() == Role.WORKER
+        return node.role() == Role.WORKER
                 && !node.isInDrain()
                 && operations.retirement() == null
                 && (!operations.interruptsNode() || WorkerUpgrade.restarts(operations));
@@ -129,13 +148,6 @@ public record SelfUpgradePlan(
 
     boolean isEmpty() {
         return workers.isEmpty() && absent.isEmpty();
-    }
-
-    List<Target> targets() {
-        return Stream.concat(workers.stream(), absent.stream())
-                .map(Worker::target)
-                .distinct()
-                .toList();
     }
 
     /// The plan, a line a node.

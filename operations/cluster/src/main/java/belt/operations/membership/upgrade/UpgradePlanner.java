@@ -67,7 +67,7 @@ public record UpgradePlanner(
         return plan(
                 ManagerUpgradePlan.of(cluster, providers, pending, named, nodes, size),
                 List.of(),
-                false);
+                true);
     }
 
     /// Each node in place.
@@ -81,6 +81,7 @@ public record UpgradePlanner(
                 !named.isEmpty());
     }
 
+    /// @param named false if `others` includes all workers
     private UpgradePlan plan(ManagerUpgradePlan managers, List<Machine> others, boolean named)
             throws InterruptedException {
         Map<String, InstalledBuilds.Build> builds = builds();

@@ -50,7 +50,9 @@ public record UpgradeRun(
             throws InterruptedException {
         new TreeMap<>(plan.inPlace().obstacles()).forEach(result::skip);
         int overSsh = plan.inPlace().feasible().size();
-        if (overSsh > 0 || !plan.workers().isEmpty()) {
+        if (plan.workers().everyWorker() && plan.workers().isEmpty()) {
+            workers.endOutdatedCatchUp(progress);
+        } else if (overSsh > 0 || !plan.workers().isEmpty()) {
             workers.endContraryCatchUp(progress);
         }
         Waves.Pace pace = plan.pace();
