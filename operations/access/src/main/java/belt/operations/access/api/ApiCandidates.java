@@ -19,7 +19,7 @@ final class ApiCandidates {
     /// A search asks this many machines at once, so their order matters only in a larger cluster.
     static final int LIKELY = 16;
 
-    private static final int USUAL_MANAGERS = 3;
+    private static final int MAX_GUESSED_MANAGERS = 3;
 
     private final ClusterState cluster;
     private final Inventory inventory;
@@ -76,7 +76,7 @@ final class ApiCandidates {
         }
         var known = new HashSet<>(targets.knownManagers().get());
         known.retainAll(all);
-        return known.isEmpty() ? Set.copyOf(all.subList(0, USUAL_MANAGERS)) : known;
+        return known.isEmpty() ? Set.copyOf(all.subList(0, MAX_GUESSED_MANAGERS)) : known;
     }
 
     boolean knowsManagers() {
