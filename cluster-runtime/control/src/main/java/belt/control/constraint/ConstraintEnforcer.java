@@ -5,6 +5,7 @@ import belt.control.loop.Outbox;
 import belt.model.Availability;
 import belt.model.Node;
 import belt.model.NodeId;
+import belt.model.ServiceId;
 import belt.model.ServiceSpec;
 import belt.model.Task;
 import belt.model.TaskState;
@@ -44,6 +45,7 @@ public final class ConstraintEnforcer implements ControlLoop {
     private final InstantSource clock;
     private @Nullable Store store;
     private Set<NodeId> changed = new LinkedHashSet<>();
+    private Set<ServiceId> constrained = new LinkedHashSet<>();
     private Set<Long> underWay = new HashSet<>();
     private Deque<Again> again = new ArrayDeque<>();
 
@@ -63,10 +65,13 @@ public final class ConstraintEnforcer implements ControlLoop {
     public Watch open(Store opened) {
         store = opened;
         changed = new LinkedHashSet<>();
+        constrained = new LinkedHashSet<>();
         underWay = new HashSet<>();
         again = new ArrayDeque<>();
         return opened.watch(
-                view -> view.nodes().forEach(node -> changed.add(node.id())), Change.OfNode.class);
+                view -> view.nodes().forEach(node -> changed.add(node.id())),
+                Change.OfNode.class,
+                Change.OfService.class);
     }
 
     @Override
@@ -78,7 +83,36 @@ public final class ConstraintEnforcer implements ControlLoop {
                 changed.add(after.id());
                 again.add(new Again(clock.instant().plus(RECHECK_DELAY), after.id()));
             }
+            if (change instanceof Change.OfService(var before, var after)
+                    && before != null
+                    && after != null
+                    && !constraints(before.spec()).equals(constraints(after.spec()))) {
+                constrained.add(after.id());
+            }
         }
+    }
+
+    private static List<String> constraints(ServiceSpec spec) {
+        return spec.task().placement().constraints();
+    }
+
+    /// The nodes of the tasks that an update leaves alone although they break the service's constraints. That happens when a service
+    /// returns to the constraints with which a task was placed, and the node has changed in between.
+    private static List<NodeId> misplaced(View view, ServiceId id) {
+        List<String> present =
+                view.service(id).map(service -> constraints(service.spec())).orElse(List.of());
+        return view.tasksOf(id).stream()
+                .filter(task -> task.number() != 0 && !task.state().terminal())
+                .filter(task ->
+                        view.spec(id, task.specVersion())
+                                .filter(made -> constraints(made).equals(present))
+                                .isPresent())
+                .flatMap(task -> Stream.ofNullable(task.nodeId()))
+                .distinct()
+                .flatMap(node -> view.node(node).stream())
+                .filter(node -> !Constraints.allMatch(Constraints.parseStored(present), node))
+                .map(Node::id)
+                .toList();
     }
 
     private static boolean differs(Node before, Node after) {
@@ -94,9 +128,13 @@ public final class ConstraintEnforcer implements ControlLoop {
         while (!again.isEmpty() && !again.getFirst().at().isAfter(now)) {
             changed.add(again.removeFirst().node());
         }
-        if (store == null || changed.isEmpty()) {
+        if (store == null) {
             return;
         }
+        for (ServiceId service : constrained) {
+            changed.addAll(store.read(view -> misplaced(view, service)));
+        }
+        constrained.clear();
         List<NodeId> nodes = List.copyOf(changed);
         changed.clear();
         for (NodeId node : nodes) {
