@@ -1,16 +1,14 @@
 package belt.daemon.membership;
 
-import belt.daemon.testkit.FakeInstallation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import belt.agent.upgrade.Installation;
 import belt.core.BeltException;
 import belt.core.Sha256;
 import belt.daemon.testkit.Await;
+import belt.daemon.testkit.FakeInstallation;
 import belt.daemon.testkit.TestCluster;
 import belt.daemon.testkit.TestNode;
-import belt.model.NodeBuild;
 import belt.model.NodeBuild.Phase;
 import belt.model.upgrade.Bundle;
 import belt.model.upgrade.UpgradeRequest;
@@ -28,7 +26,12 @@ class UpgradeDistributionTest {
 
     private static final String CONTENT = "bundle".repeat(50_000);
     private static final Bundle BUNDLE =
-            new Bundle("2.0", "x86_64", Sha256.ofText(CONTENT), CONTENT.length(), FakeInstallation.SETUP);
+            new Bundle(
+                    "2.0",
+                    "x86_64",
+                    Sha256.ofText(CONTENT),
+                    CONTENT.length(),
+                    FakeInstallation.SETUP);
 
     private static Path archive(TestNode manager) {
         return manager.config().stateDir().resolve("upgrades").resolve(BUNDLE.digest());
@@ -43,7 +46,8 @@ class UpgradeDistributionTest {
     void aWorkerGetsTheBundleFromAnotherWhenTheManagersCopiesAreDamaged() throws IOException {
         try (var cluster = TestCluster.builder().managers(2).workers(2).start()) {
             var first = new FakeInstallation(cluster.node("node3"));
-            var second = new FakeInstallation(cluster.node("node4")); second.hold(true);
+            var second = new FakeInstallation(cluster.node("node4"));
+            second.hold(true);
             Await.until(
                     "both builds are known",
                     () -> cluster.api().upgrades().builds().byNodeId().size() == 2);
