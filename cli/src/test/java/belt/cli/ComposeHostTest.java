@@ -107,7 +107,7 @@ class ComposeHostTest {
         up(file);
         Files.writeString(root.resolve("token"), "");
         run.belt(3, "compose", "up", "-d", "--plan", "--exit-code");
-        up(file);
+        run.belt(0, "compose", "up", "-d", "-y", "--accept-risk", "config-change");
         run.belt(0, "compose", "up", "-d", "--plan", "--exit-code");
     }
 
