@@ -206,7 +206,16 @@ class DeploymentsTest {
         deploy(0, file.formatted("three"));
         assertThat(run.out).contains("nothing to do");
 
-        run.belt(0, "service", "update", "--rollback", "-d", "shop_web");
+        run.belt(
+                0,
+                "service",
+                "update",
+                "--rollback",
+                "-d",
+                "-y",
+                "--accept-risk",
+                "config-change",
+                "shop_web");
         deploy(0, file.formatted("two"), "-d");
         assertThat(run.out).contains("nothing to do");
     }

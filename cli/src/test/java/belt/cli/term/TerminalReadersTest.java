@@ -19,6 +19,8 @@ class TerminalReadersTest {
             List.of(
                     "belt.operations.applications.compose.ComposeReader",
                     "belt.cli.command.resource.FileCreate", // `-c -`
+                    "belt.cli.command.resource.SecretInput", // `belt secret import -`
+                    "belt.cli.command.cluster.Use", // `belt use --import -`
                     "belt.cli.command.compat.dockermachine.DriverFlags",
                     "belt.cli.command.compat.dockermachine.Ssh",
                     "belt.cli.command.compose.ComposeCp", // `belt compose cp -`
