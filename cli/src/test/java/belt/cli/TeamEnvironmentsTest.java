@@ -41,6 +41,7 @@ class TeamEnvironmentsTest {
                     "belt.yaml",
                     CLUSTER
                             + """
+                            variables: {RELEASE: "${RELEASE:-1}"}
                             environments:
                               staging:
                                 project_name: shop-staging
@@ -208,10 +209,11 @@ class TeamEnvironmentsTest {
             Files.writeString(
                     checkout.resolve("belt.yaml"),
                     Files.readString(checkout.resolve("belt.yaml"))
-                                    .replaceAll(" *env_file: .*\n", "")
-                            + "variables: {DB: 'db://app:${PASSWORD}@db', KEY: '${KEY}'}\n");
+                                    .replaceAll(" *env_file: .*\n", "").replace("{RELEASE: ", "{DB: 'db://app:${PASSWORD}@db', KEY: '${KEY}', RELEASE: "));
         }
         ci.env.put("RELEASE", "4");
+        // Only production has stored it, so no file has its name any more.
+        ci.env.put("MAIL", "mail-of-production");
         for (String environment : PROJECTS.keySet()) {
             in(environment, owner, "up");
             for (String line : List.of("compose config", "compose up -d --wait", "compose ps")) {

@@ -55,7 +55,11 @@ public final class ClusterFiles {
     }
 
     public static ClusterTemplate read(Call call, Path file) {
-        return ClusterTemplate.read(file, call.io().environment()::deploymentVariable);
+        return parse(call, file, OperatorFile.text(file));
+    }
+
+    private static ClusterTemplate parse(Call call, Path file, String text) {
+        return new ClusterTemplate(file.toString(), text, call.io().environment()::deploymentVariable, call.out()::warnOnce);
     }
 
     /// Empty if the file mentions none of the keys.
@@ -63,11 +67,7 @@ public final class ClusterFiles {
         String text = OperatorFile.text(file);
         for (String key : keys) {
             if (text.contains(key)) {
-                return Optional.of(
-                        new ClusterTemplate(
-                                file.toString(),
-                                text,
-                                call.io().environment()::deploymentVariable));
+                return Optional.of(parse(call, file, text));
             }
         }
         return Optional.empty();

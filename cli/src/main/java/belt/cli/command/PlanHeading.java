@@ -56,14 +56,6 @@ public final class PlanHeading {
                                             project.environment(),
                                             String.join(", ", variables.overriddenInShell())));
         }
-        if (!variables.ignoredInShell().isEmpty()) {
-            call.out()
-                    .warn(
-                            "environment %s ignores the shell's %s, which only other environments define"
-                                    .formatted(
-                                            project.environment(),
-                                            String.join(", ", variables.ignoredInShell())));
-        }
         line(call, "variables", sources);
         line(
                 call,

@@ -32,8 +32,7 @@ public interface DeclaredVariables {
     /// The variables whose value in the shell the environment has replaced so far.
     List<String> overriddenInShell();
 
-    /// The variables of the shell that were ignored so far, because only other environments define them.
-    Set<String> ignoredInShell();
+    
 
     /// The real paths of the files that only other environments read, each with the name of one.
     Map<Path, String> foreignFiles();

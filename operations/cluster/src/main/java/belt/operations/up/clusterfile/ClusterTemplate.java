@@ -1,5 +1,6 @@
 package belt.operations.up.clusterfile;
 
+import java.util.function.Consumer;
 import belt.core.yaml.YamlExpansion;
 import belt.core.yaml.YamlNode;
 import belt.core.yaml.YamlNode.Mapping;
@@ -27,6 +28,7 @@ public final class ClusterTemplate {
     private final String label;
     private final String text;
     private final Function<String, Optional<String>> shell;
+    private final Consumer<String> warnings;
 
     /// Of a Pebble template only the keys that are read before rendering.
     private final YamlNode written;
@@ -34,9 +36,16 @@ public final class ClusterTemplate {
     private final YamlNode merged;
     private final Map<String, YamlNode> environments;
 
+    /// Without warnings.
+    public ClusterTemplate(String label, String text, Function<String, Optional<String>> shell) {
+        this(label, text, shell, _ -> {});
+    }
+
     /// @param label the file's path
     /// @param shell looks up the operator's variables
-    public ClusterTemplate(String label, String text, Function<String, Optional<String>> shell) {
+    /// @param warnings may get the same text several times
+    public ClusterTemplate(String label, String text, Function<String, Optional<String>> shell, Consumer<String> warnings) {
+        this.warnings = warnings;
         this.label = label;
         this.text = text;
         this.shell = shell;
@@ -67,8 +76,8 @@ public final class ClusterTemplate {
         return entries;
     }
 
-    public static ClusterTemplate read(Path file, Function<String, Optional<String>> shell) {
-        return new ClusterTemplate(file.toString(), OperatorFile.text(file), shell);
+    void warn(String message) {
+        warnings.accept(message);
     }
 
     private static YamlNode merge(YamlNode root) {

@@ -1,5 +1,6 @@
 package belt.operations.up.clusterfile;
 
+import java.util.regex.Pattern;
 import belt.core.BeltException;
 import belt.core.yaml.YamlNode;
 import belt.core.yaml.YamlNode.Mapping;
@@ -33,18 +34,23 @@ public final class FileInstance {
     /// Holds the name of the environment.
     private static final String NAME_VARIABLE = "BELT_ENVIRONMENT";
 
+    /// They describe the operator's computer, so every environment gets them from the shell.
+    private static final Set<String> LOCAL = Set.of("HOME", "PWD");
+
     private final ClusterTemplate template;
     private final String environment;
     private final Function<String, Optional<String>> shell;
     private final Set<String> fromShell = new ConcurrentSkipListSet<>();
     private final Set<String> overridden = new ConcurrentSkipListSet<>();
-    private final Set<String> ignored = new ConcurrentSkipListSet<>();
+    
     private final Set<Path> dotEnvRead = new ConcurrentSkipListSet<>();
     private final Layer ownName;
     private final Layer ownInline;
     private final Layer ownFiles;
 
-    /// What all environments have: the shell, and the variables at the top of the file.
+    private final Layer exported;
+
+    /// What all environments have: the variables and files at the top of the cluster file.
     private final List<Layer> common;
 
     private final FileVariables variables;
@@ -52,13 +58,10 @@ public final class FileInstance {
     /// Without the `.env` beside the cluster file, since the project reads its own.
     private final FileVariables declared;
 
-    /// Without files, which may be missing for the other environments.
+    /// For the paths under `env_file`, and for names that must be known even if those files are missing.
     private final FileVariables fileless;
 
-    /// For the paths under `env_file`, which cannot depend on any of those files.
-    private final FileVariables locating;
-
-    private @Nullable Set<String> namesInFiles;
+    
 
     /// @param environment empty for a file without environments
     FileInstance(
@@ -75,17 +78,14 @@ public final class FileInstance {
                                 : Optional.empty();
         this.ownInline = overriding(FileVariables.inline(entries(own(ClusterFileKeys.VARIABLES))));
         Layer inline = FileVariables.inline(entries(template.find(ClusterFileKeys.VARIABLES)));
-        this.locating =
-                new FileVariables(
-                        List.of(ownName, ownInline, exported(FileInstance::definesInline), inline));
-        Layer exported = exported(FileInstance::defines);
+        this.exported = (name, _) -> findAccepted(name).map(value -> value);
         this.fileless = new FileVariables(List.of(ownName, ownInline, exported, inline));
         this.ownFiles = overriding(FileVariables.files(this::ownPaths));
         Layer files = FileVariables.files(this::commonPaths);
         this.declared =
                 new FileVariables(List.of(ownName, ownInline, ownFiles, exported, inline, files));
-        this.common = List.of(exported, inline, files, FileVariables.lazy(this::readDotEnv));
-        this.variables = over(ownName, ownInline, ownFiles);
+        this.common = List.of(inline, files, FileVariables.lazy(this::readDotEnv));
+        this.variables = over(ownName, ownInline, ownFiles, exported);
     }
 
     private FileVariables over(Layer... first) {
@@ -104,39 +104,28 @@ public final class FileInstance {
         };
     }
 
-    /// The shell, without the variables that only other environments define.
-    private Layer exported(BiPredicate<FileInstance, String> defines) {
-        return (name, _) -> {
-            if (!environment.isEmpty()
-                    && shell.apply(name).isPresent()
-                    && !defines.test(this, name)
-                    && template.instances().stream().anyMatch(other -> defines.test(other, name))) {
-                ignored.add(name);
-                return Optional.empty();
-            }
-            return findExported(name).map(value -> value);
-        };
-    }
-
-    private boolean definesInline(String name) {
-        return findOwnVariable(name).isPresent();
-    }
-
-    private boolean defines(String name) {
-        return definesInline(name) || namesInFiles().contains(name);
-    }
-
-    /// Of those of its own files that this operator can read.
-    private synchronized Set<String> namesInFiles() {
-        if (namesInFiles == null) {
-            var names = new HashSet<String>();
-            for (Path file : findResolved(() -> Optional.of(ownPaths())).orElse(List.of())) {
-                findResolved(() -> Optional.of(Interpolation.readDefinitions(List.of(file))))
-                        .ifPresent(definitions -> names.addAll(definitions.keySet()));
-            }
-            namesInFiles = names;
+    /// A shell may still have the values of another environment, whose names belt cannot know, so an environment takes only what it asks for.
+    private Optional<String> findAccepted(String name) {
+        if (environment.isEmpty() || LOCAL.contains(name) || asksFor(name)) {
+            return findExported(name);
         }
-        return namesInFiles;
+        if (shell.apply(name).isPresent()) {
+            template.warn(
+                    "environment %s ignores the shell's %s; to use it, add %2$s: ${%2$s} under variables"
+                            .formatted(environment, name));
+        }
+        return Optional.empty();
+    }
+
+    /// Whether an entry under `variables` refers to its own name, or has no value.
+    private boolean asksFor(String name) {
+        Pattern reference = Pattern.compile("\\$\\{?" + Pattern.quote(name) + "\\b");
+        return Stream.of(own(ClusterFileKeys.VARIABLES), template.find(ClusterFileKeys.VARIABLES))
+                .flatMap(each -> Stream.ofNullable(entries(each).get(name)))
+                .anyMatch(entry ->
+                        entry.isNull()
+                                || (entry instanceof YamlNode.Scalar scalar
+                                        && reference.matcher(scalar.text().replace("$$", "")).find()));
     }
 
     /// Looks a variable up in the shell alone, as a file that is not a template does.
@@ -147,11 +136,11 @@ public final class FileInstance {
     }
 
     private List<Path> ownPaths() {
-        return paths(own(ClusterFileKeys.ENV_FILE), locating);
+        return paths(own(ClusterFileKeys.ENV_FILE), fileless);
     }
 
     private List<Path> commonPaths() {
-        return paths(template.find(ClusterFileKeys.ENV_FILE), locating);
+        return paths(template.find(ClusterFileKeys.ENV_FILE), fileless);
     }
 
     private Map<String, String> readDotEnv() {
@@ -322,10 +311,17 @@ public final class FileInstance {
                 .filter(Files::notExists)
                 .forEach(OperatorFile::text);
         ClusterSharing sharing = sharing();
-        FileVariables forCluster =
+        Layer own =
                 sharing.isShared()
-                        ? over(sharing.commonVariables(ownInline, List.of(ownName, ownFiles)))
-                        : variables;
+                        ? sharing.commonVariables(ownInline, List.of(ownName, ownFiles))
+                        : (name, all) ->
+                                ownName.find(name, all)
+                                        .or(() -> ownInline.find(name, all))
+                                        .or(() -> ownFiles.find(name, all));
+        FileVariables forCluster = sharing.isShared() ? over(own, exported) : variables;
+        // Like those of a provider, the credentials under dns and alerts can always come from the shell.
+        FileVariables credentials =
+                over(own, (name, all) -> (all.isNested() ? findAccepted(name) : findExported(name)).map(value -> value));
         if (sharing.isShared()) {
             // The choice of the common files must not depend on the environment either.
             paths(template.find(ClusterFileKeys.ENV_FILE), forCluster);
@@ -336,7 +332,7 @@ public final class FileInstance {
         }
         return new ClusterFile.Source(
                 settings(),
-                forCluster::findText,
+                credentials::findText,
                 new RenderedFile(root, forCluster.secrets()),
                 true);
     }
@@ -434,10 +430,7 @@ public final class FileInstance {
             return fromShell;
         }
 
-        @Override
-        public Set<String> ignoredInShell() {
-            return ignored;
-        }
+        
 
         @Override
         public List<String> overriddenInShell() {

@@ -64,7 +64,8 @@ final class FileVariables {
         return new FileVariables(Stream.concat(Stream.of(first), layers.stream()).toList());
     }
 
-    private synchronized boolean isNested() {
+    /// Whether the current lookup is for a reference in another value.
+    synchronized boolean isNested() {
         return depth > 1;
     }
 

@@ -38,8 +38,7 @@ class ClusterTemplateTest {
 
     private ClusterFile read(String name, String text) throws IOException {
         return ClusterFileReader.read(
-                ClusterTemplate.read(
-                                write(name, text), each -> Optional.ofNullable(shell.get(each)))
+                new ClusterTemplate(write(name, text).toString(), OperatorFile.text(folder.resolve(name)), each -> Optional.ofNullable(shell.get(each)))
                         .instance(),
                 NodePattern.LIMIT,
                 Map.of());
