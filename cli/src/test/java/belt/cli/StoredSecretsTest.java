@@ -505,6 +505,30 @@ class StoredSecretsTest {
     }
 
     @Test
+    void aRollbackAcrossTheImportAsksOnlyAboutRotatedValues() throws IOException {
+        write(home, "compose.yaml", SHOP);
+        deploy(0, OLD_ENV);
+        belt(ada, 0, "secret import .env");
+        deploy(0, "");
+        assertThat(belt(ada, 0, "compose rollback --plan"))
+                .contains("belt.stored-secrets=files")
+                .doesNotContain("would return");
+
+        assertThat(belt(ada, 0, "secret set DB_PASSWORD --from-command 'echo db-second'"))
+                .contains("these now have the value: shop_db, shop_web");
+        assertThat(belt(ada, 10, "compose rollback"))
+                .contains("secret password of shop_db would return", "DATABASE_URL of shop_web would return")
+                .doesNotContain("SECRET_KEY of", "of shop_cache");
+
+        assertThat(belt(ada, 0, "history --expand")).contains("--from-command [REDACTED]");
+        belt(ada, 2, "secret sett DB_PASSWORD --from-command='echo db-second'");
+        belt(ada, 2, "plan --save a.plan secret set DB_PASSWORD --from-command 'echo db-second'");
+        var state = new ByteArrayOutputStream();
+        world.served().nodes().store().save(state);
+        assertThat(printed + state.toString(StandardCharsets.ISO_8859_1)).doesNotContain("db-second");
+    }
+
+    @Test
     void aFailedRotationPausesAndKeepsTheRollbackTarget() throws IOException {
         write(
                 home,

@@ -153,10 +153,13 @@ public final class LostValues {
                 before == null
                         ? new Credentials.Values(Map.of(), Set.of())
                         : Credentials.of(before, histories::findContent);
+        // A literal that replaces a reference may be the value that is stored.
+        Map<String, String> running =
+                before == null ? Map.of() : histories.resolved(before).all();
         Fingerprints known = Fingerprints.read(view, history);
         values.all()
                 .forEach((subject, value) -> {
-                    if (value.equals(old.all().get(subject))
+                    if (value.equals(running.get(subject))
                             || !SecretReferences.in(value).isEmpty()) {
                         return;
                     }

@@ -50,6 +50,12 @@ public record ValueHistories(View view) {
                 .map(file -> StoredSecrets.key(view).open(file.sealed(), file.id()));
     }
 
+    /// With the current values of the stored secrets in place of their references.
+    Credentials.Values resolved(ServiceSpec spec) {
+        var secrets = new StoredSecrets(view, spec.project());
+        return Credentials.of(spec, this::findContent, name -> secrets.find(name).map(each -> secrets.value(each).reveal()).orElse(""));
+    }
+
     /// A cluster gets its data key with its first secret or deployment, and notes nothing before.
     public List<Action> noting(Service service) {
         ServiceSpec after = service.spec();
@@ -62,12 +68,10 @@ public record ValueHistories(View view) {
                 || (before != null && before.container().equals(after.container()))) {
             return List.of();
         }
-        var secrets = new StoredSecrets(view, after.project());
-        UnaryOperator<String> stored =
-                name -> secrets.find(name).map(each -> secrets.value(each).reveal()).orElse("");
+        
         List<Credentials.Values> specs =
                 Stream.concat(Stream.ofNullable(before), Stream.of(after))
-                        .map(spec -> Credentials.of(spec, this::findContent, stored))
+                        .map(this::resolved)
                         .toList();
         List<String> subjects =
                 specs.stream().flatMap(each -> each.credentials().stream()).distinct().toList();
