@@ -1,5 +1,6 @@
 package belt.cli;
 
+import belt.operations.workspace.state.SecretWords;
 import belt.cli.command.Command;
 import belt.cli.command.Globals;
 import belt.cli.command.Tree;
@@ -105,7 +106,7 @@ record Dispatch(List<String> before, String group, @Nullable Command command, Li
         }
         List<String> full = group.isEmpty() ? tree.endingWith(wrong) : List.of();
         if (full.size() == 1) {
-            String rest = ShellWords.join(words.subList(1, words.size()));
+            String rest = ShellWords.join(SecretWords.redacted(words.subList(1, words.size())));
             return problem.withRemedy(("belt " + full.getFirst() + " " + rest).strip());
         }
         List<String> near = Nearest.to(wrong, tree.wordsAfter(group));
@@ -116,6 +117,6 @@ record Dispatch(List<String> before, String group, @Nullable Command command, Li
         var corrected = new ArrayList<>(words);
         corrected.set(end - 1, near.getFirst());
         return problem.withDetail(Nearest.hint(wrong, tree.wordsAfter(group)))
-                .withRemedy("belt " + ShellWords.join(corrected));
+                .withRemedy("belt " + ShellWords.join(SecretWords.redacted(corrected)));
     }
 }

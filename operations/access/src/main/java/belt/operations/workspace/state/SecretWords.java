@@ -24,6 +24,9 @@ public final class SecretWords {
                     "secret-key",
                     "api-key");
 
+    /// Its command may be `echo` with the secret itself.
+    private static final String FROM_COMMAND = "--from-command";
+
     /// Names that end like that and say where a secret is, or what it is for.
     private static final Set<String> PLAIN = Set.of("rotate-token", "join-token");
 
@@ -46,8 +49,7 @@ public final class SecretWords {
     /// Whether what this option, variable or key holds is a secret.
     public static boolean isSecret(String name) {
         String plain = name.replaceFirst("^-+", "").toLowerCase(Locale.ROOT).replace('_', '-');
-        return !PLAIN.contains(plain)
-                && ENDS.stream().anyMatch(end -> plain.equals(end) || plain.endsWith("-" + end));
+        return name.equals(FROM_COMMAND) || (!PLAIN.contains(plain) && ENDS.stream().anyMatch(end -> plain.equals(end) || plain.endsWith("-" + end)));
     }
 
     /// The words with each secret replaced.
