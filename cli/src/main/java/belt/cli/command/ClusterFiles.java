@@ -32,13 +32,12 @@ public final class ClusterFiles {
         }
         if (found.size() > 1 && found.getLast().toString().endsWith(".peb")) {
             throw new BeltException.InvalidInput(
-                            FileProblem.UNREADABLE,
-                            "%s has both %s and %s"
+                            FileProblem.DUPLICATE, "%s has both %s and %s"
                                     .formatted(
                                             directory,
                                             found.getFirst().getFileName(),
                                             found.getLast().getFileName()))
-                    .withDetail("remove or rename one of them");
+                    ;
         }
         return found.isEmpty() ? Optional.empty() : Optional.of(found.getFirst());
     }

@@ -5,6 +5,7 @@ import belt.core.ProblemCode;
 /// What can be wrong with a cluster's file beside its YAML.
 public enum FileProblem implements ProblemCode {
     UNREADABLE("file.unreadable", "Check the file's path and permissions"),
+    DUPLICATE("file.duplicate", "Remove or rename the cluster file that you no longer use"),
     NOT_COPIED("file.not-copied", "Check both paths and their permissions"),
     NO_GROUPS(
             "file.no-groups", "Set min or max on a group of workers in belt.yaml, and run belt up"),

@@ -1,5 +1,8 @@
 package belt.operations.up.clusterfile;
 
+import belt.core.ShellWords;
+import belt.core.BeltException;
+import java.util.regex.Pattern;
 import java.util.function.Consumer;
 import belt.core.yaml.YamlExpansion;
 import belt.core.yaml.YamlNode;
@@ -24,6 +27,9 @@ public final class ClusterTemplate {
     private static final List<String> HEADER =
             Stream.concat(ClusterFileKeys.SETTINGS.stream(), ClusterFileKeys.TARGET.stream())
                     .toList();
+
+    /// Outside quotes and comments, and none of Docker's own templates, such as `{{.Task.Slot}}`.
+    private static final Pattern PEBBLE_TAG = Pattern.compile("(?m)^[^#'\"\\n]*?(\\{[%#]|\\{\\{-? *[A-Za-z_])");
 
     private final String label;
     private final String text;
@@ -50,12 +56,26 @@ public final class ClusterTemplate {
         this.text = text;
         this.shell = shell;
         this.written =
-                isPebble() ? TemplateHeader.read(label, text, HEADER) : YamlNode.read(label, text);
+                isPebble() ? TemplateHeader.read(label, text, HEADER) : readPlain(label, text);
         this.merged = merge(written);
         this.environments =
                 find(ClusterFileKeys.ENVIRONMENTS)
                         .map(ClusterTemplate::readEnvironments)
                         .orElse(Map.of());
+    }
+
+    private static YamlNode readPlain(String label, String text) {
+        try {
+            return YamlNode.read(label, text);
+        } catch (BeltException.InvalidInput e) {
+            if (PEBBLE_TAG.matcher(text).find()) {
+                e.withDetail(
+                                e.detail().map(detail -> detail + "\n").orElse("")
+                                        + "Pebble's tags work only in a file whose name ends in .peb")
+                        .withRemedy(ShellWords.join(List.of("mv", label, label + ".peb")));
+            }
+            throw e;
+        }
     }
 
     private static Map<String, YamlNode> readEnvironments(YamlNode node) {

@@ -1,5 +1,6 @@
 package belt.operations.up.clusterfile;
 
+import java.util.regex.MatchResult;
 import belt.core.BeltException;
 import belt.core.yaml.Place;
 import belt.core.yaml.YamlNode;
@@ -32,7 +33,8 @@ final class TemplateHeader {
         int line = 1;
         for (Section section : sections) {
             if (!section.plain() && keys.contains(section.key())) {
-                throw notPlain(new Place(label, line, 1), section.key());
+                requireBalanced(label, text);
+ throw notPlain(new Place(label, line, 1), section.key());
             }
             boolean wanted =
                     keys.contains(section.key()) || (hasAliases && section.key().startsWith("x-"));
@@ -50,11 +52,47 @@ final class TemplateHeader {
                         "belt reads it before rendering: write it at the top level, outside all tags, and use ${VARIABLE} in its values");
     }
 
+    /// A block that is not closed would seem to contain all the keys after it.
+    private static void requireBalanced(String label, String text) {
+        String code = withoutComments(text);
+        var open = new ArrayList<MatchResult>();
+        for (MatchResult tag : BLOCK.matcher(code).results().toList()) {
+            String name = tag.group(2);
+            boolean ends = tag.group(1) != null;
+            String innermost = open.isEmpty() ? "" : open.getLast().group(2);
+            if (ends && name.equals(innermost)) {
+                open.removeLast();
+            } else if (innermost.equals("verbatim")) {
+                continue;
+            } else if (!ends) {
+                open.add(tag);
+            } else if (open.stream().anyMatch(each -> each.group(2).equals(name))) {
+                break;
+            } else {
+                throw place(label, code, tag)
+                        .wrong(TemplateProblem.BROKEN, "{% end" + name + " %} has no {% " + name + " %}");
+            }
+        }
+        if (!open.isEmpty()) {
+            String name = open.getLast().group(2);
+            throw place(label, code, open.getLast())
+                    .wrong(TemplateProblem.BROKEN, "{% " + name + " %} has no {% end" + name + " %}");
+        }
+    }
+
+    private static Place place(String label, String text, MatchResult tag) {
+        return new Place(label, blank(text.substring(0, tag.start())).length() + 1, 1);
+    }
+
+    private static String withoutComments(String text) {
+        return COMMENT.matcher(text).replaceAll(each -> blank(each.group()));
+    }
+
     private static List<Section> sections(String text) {
         var sections = new ArrayList<Section>();
         int depth = 0;
         for (String part :
-                SECTION.split(COMMENT.matcher(text).replaceAll(each -> blank(each.group())), -1)) {
+                SECTION.split(withoutComments(text), -1)) {
             Matcher key = KEY.matcher(part);
             sections.add(
                     new Section(

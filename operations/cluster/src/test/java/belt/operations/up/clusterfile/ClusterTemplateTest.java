@@ -3,6 +3,7 @@ package belt.operations.up.clusterfile;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import belt.operations.workspace.file.OperatorFile;
 import belt.core.BeltException;
 import belt.core.NodePattern;
 import belt.operations.workspace.file.FileProblem;
@@ -319,6 +320,23 @@ class ClusterTemplateTest {
                         "variables:\n  A: 1\n{% if true %}\n  B: 2\n{% endif %}")) {
             assertThat(error(PEBBLE, HEAD + text)).contains("Pebble cannot generate the key");
         }
+    }
+
+    @Test
+    void anUnbalancedTagIsReportedItself() {
+        Map.of(
+                        "{% for i in 1..2 %}", "4:1: {% for %} has no {% endfor %}",
+                        "{% for i in 1..2 %}\n{% if true %}\n{% endfor %}", "5:1: {% if %} has no {% endif %}",
+                        "{% endif %}", "4:1: {% endif %} has no {% if %}")
+                .forEach((tags, expected) ->
+                        assertThat(error(PEBBLE, HEAD + tags + "\nproject: .\n")).startsWith(PEBBLE + ":" + expected));
+        assertThat(error(PEBBLE, HEAD + "{% for i in 1..2 %}\n")).contains("endfor");
+    }
+
+    @Test
+    void tagsInAPlainFileSuggestRenamingIt() {
+        assertThat(error(PLAIN, HEAD + "{% if true %}\n{% endif %}")).contains("ends in .peb");
+        assertThat(error(PLAIN, HEAD + "  - name: a{{.Task.Slot}}\n[")).doesNotContain(".peb");
     }
 
     @Test
