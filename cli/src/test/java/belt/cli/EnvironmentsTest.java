@@ -172,7 +172,7 @@ class EnvironmentsTest {
                 "jobs.yaml",
                 "services: {job: {image: hello, secrets: [a]}}\nsecrets: {a: {environment: KEY}}");
         belt(2, "-e staging up --plan");
-        assertThat(run.err).contains("ignores the shell's KEY", "not set");
+        assertThat(run.err).contains("ignores the shell's KEY", "not set", "belt secret set", "belt use --import");
         write("belt.yaml", FILE.replace("{TAG: ", "{KEY: '${KEY}', TAG: "));
         belt(0, "-e staging up --plan");
         assertThat(run.out).contains("the shell (KEY)");
@@ -324,6 +324,13 @@ class EnvironmentsTest {
                 assertThat(run.err).contains("share cluster shop");
             }
         }
+    }
+
+    @Test
+    void aPlainFileBesideATemplateIsRefused() throws IOException {
+        write("belt.yaml.peb", FILE);
+        belt(2, "-e staging up --render");
+        assertThat(run.err).contains("has both belt.yaml and belt.yaml.peb", "remove or rename");
     }
 
     @Test

@@ -196,6 +196,8 @@ class TeamEnvironmentsTest {
     /// The commit that deletes the variable files does not reach Ada.
     private void storeSecrets() throws IOException {
         belt(owner, 2, "secret import .env");
+ belt(owner, 2, "secret ls --stored");
+ assertThat(owner.err).contains("no environment is selected");
         belt(owner, 10, "-e staging secret import .env");
         assertThat(owner.err).contains("cli.other-environment");
         VARIABLE_FILES.forEach((environment, file) -> {
@@ -274,6 +276,7 @@ class TeamEnvironmentsTest {
                         "down",
                         "rm @all",
                         "compose -p shop down",
+ "secret ls --stored -p shop",
                         "stack rm shop",
                         "service rm shop_web",
                         "exec shop_web true",

@@ -75,10 +75,16 @@ public final class EnvironmentSelection {
         boolean optional =
                 !guesses
                         && (spec.name().equals("port-forward")
-                                || (spec.name().startsWith("secret ") && reads(call)));
+                                || (spec.name().startsWith("secret ") && reads(call) && !needsProject(call)));
         return optional && onContext(call, template.get()).size() != 1
                 ? call
                 : select(call, choose(call, template.get()));
+    }
+
+    /// Whether `belt secret ls` has to find the project's name.
+    private static boolean needsProject(Call call) {
+        return ProjectSelection.findValue(call, "--stored").filter("true"::equals).isPresent()
+                && ProjectSelection.findValue(call, "--project-name").isEmpty();
     }
 
     static boolean reads(Call call) {
@@ -196,6 +202,8 @@ public final class EnvironmentSelection {
     private static Call select(Call call, FileInstance chosen) {
         Call selected = call.inEnvironment(chosen.requireCluster());
         boolean changes = call.spec().target().usesCurrentCluster() && !reads(call);
+        ProjectSelection.findValue(call, "--project-name")
+                .ifPresent(project -> Neighbors.of(chosen).refuse(project));
         if (changes) {
             scopedNames(call).forEach(Neighbors.of(chosen)::refuse);
         }
@@ -221,18 +229,15 @@ public final class EnvironmentSelection {
         return ProjectSelection.follow(selected, chosen.label(), settings.withoutProject());
     }
 
-    /// The words of the command line that name a project or one of its objects.
+    /// The arguments that name a project or one of its objects.
     private static Stream<String> scopedNames(Call call) {
         String name = call.spec().name();
         Stream<String> words = call.arguments().stream();
-        return Stream.concat(
-                ProjectSelection.findValue(call, "--project-name").stream(),
-                switch (name) {
+        return switch (name) {
                     case "service create" -> Stream.empty();
                     // A machine may have the name of a project.
                     case "exec" -> words.limit(1).filter(word -> word.contains("_"));
                     case "op cancel" -> words.map(word -> word.substring(word.indexOf('/') + 1));
-                    default -> SCOPED.contains(name.split(" ", -1)[0]) ? words : Stream.empty();
-                });
+                    default -> SCOPED.contains(name.split(" ", -1)[0]) ? words : Stream.empty(); };
     }
 }

@@ -56,7 +56,10 @@ final class SecretChange {
                     values.keySet()
                             .forEach(name ->
                                     call.out().result(Result.of("secret", name, "stored"), name));
-                    if (!rotation.later().isEmpty()) {
+                    if (!rotation.renewed().isEmpty()) {
+ call.out().say((call.has(detach) ? "these are getting the value: " : "these now have the value: ") + Risks.named(rotation.renewed()));
+ }
+ if (!rotation.later().isEmpty()) {
                         call.out()
                                 .say(
                                         "these get the value when they next start: "

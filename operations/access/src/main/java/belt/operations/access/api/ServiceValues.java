@@ -14,7 +14,7 @@ public final class ServiceValues {
     /// The labels that belt defines and whose values contain no commands or credentials.
     private static final Pattern PLAIN_LABEL =
             Pattern.compile(
-                    "com\\.docker\\.stack\\.|belt\\.(autoscale|backup-of|claims|https|route|schedule|yaml\\.(claims|stack))\\b");
+                    "com\\.docker\\.stack\\.|belt\\.(autoscale|backup-of|claims|https|route|schedule|stored-secrets|yaml\\.(claims|stack))\\b");
 
     private static final Pattern CREDENTIAL =
             Pattern.compile(
