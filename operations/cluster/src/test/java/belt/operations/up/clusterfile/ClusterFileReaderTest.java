@@ -3,6 +3,7 @@ package belt.operations.up.clusterfile;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import belt.operations.workspace.file.OperatorFile;
 import belt.client.PublishedPort;
 import belt.core.BeltException;
 import belt.model.Resources;
@@ -30,10 +31,8 @@ class ClusterFileReaderTest {
 
     @Test
     void readsTheQuickstart() {
-        ClusterFile file =
-                ClusterFileReader.read(
-                        ClusterTemplate.read(
-                                        Path.of("../../examples/quickstart.yaml"),
+        Path path = Path.of("../../examples/quickstart.yaml");
+ClusterFile file = ClusterFileReader.read(new ClusterTemplate(path.toString(), OperatorFile.text(path),
                                         _ -> Optional.empty())
                                 .instance(),
                         5,
