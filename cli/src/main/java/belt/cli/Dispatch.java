@@ -1,6 +1,5 @@
 package belt.cli;
 
-import belt.operations.workspace.state.SecretWords;
 import belt.cli.command.Command;
 import belt.cli.command.Globals;
 import belt.cli.command.Tree;
@@ -8,6 +7,7 @@ import belt.cli.problem.CliProblem;
 import belt.core.BeltException;
 import belt.core.Nearest;
 import belt.core.ShellWords;
+import belt.operations.workspace.state.SecretWords;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

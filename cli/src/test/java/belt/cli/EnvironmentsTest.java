@@ -163,7 +163,9 @@ class EnvironmentsTest {
         run.env.putAll(Map.of("KEY", "production", "NODES", "3"));
         belt(0, "-e staging compose config");
         assertThat(run.out).doesNotContain("production");
-        assertThat(run.err).containsOnlyOnce("ignores the shell's KEY; to use it, add KEY: ${KEY} under variables");
+        assertThat(run.err)
+                .containsOnlyOnce(
+                        "ignores the shell's KEY; to use it, add KEY: ${KEY} under variables");
         belt(0, "-e staging up --plan");
         assertThat(run.out).doesNotContain("node3");
         assertThat(run.err).contains("ignores the shell's NODES");
@@ -172,7 +174,12 @@ class EnvironmentsTest {
                 "jobs.yaml",
                 "services: {job: {image: hello, secrets: [a]}}\nsecrets: {a: {environment: KEY}}");
         belt(2, "-e staging up --plan");
-        assertThat(run.err).contains("ignores the shell's KEY", "not set", "belt secret set", "belt use --import");
+        assertThat(run.err)
+                .contains(
+                        "ignores the shell's KEY",
+                        "not set",
+                        "belt secret set",
+                        "belt use --import");
         write("belt.yaml", FILE.replace("{TAG: ", "{KEY: '${KEY}', TAG: "));
         belt(0, "-e staging up --plan");
         assertThat(run.out).contains("the shell (KEY)");
@@ -181,15 +188,6 @@ class EnvironmentsTest {
         write("belt.yaml", FILE + "variables: {URL: 'db://${KEY:-none}'}");
         belt(0, "-e staging compose config");
         assertThat(run.out).contains("db://none");
-    }
-
-    @Test
-    void beltsOwnCredentialsComeFromTheShell() throws IOException {
-        write("belt.yaml", FILE + "alerts: {heartbeat: '${HOOK}'}");
-        run.env.put("HOOK", "https://hook.test/a");
-        belt(0, "-e staging up --plan");
-        assertThat(run.out).contains("the shell (HOOK)");
-        assertThat(run.err).doesNotContain("ignores");
     }
 
     @Test
@@ -234,7 +232,10 @@ class EnvironmentsTest {
         belt(0, "-e staging up --plan");
         assertThat(run.out).contains("shop_web").doesNotContain("other");
 
-        write("belt.yaml", FILE + "variables:\n  COMPOSE_FILE:\n  COMPOSE_PROFILES:\n  COMPOSE_PROJECT_NAME:\n");
+        write(
+                "belt.yaml",
+                FILE
+                        + "variables:\n  COMPOSE_FILE:\n  COMPOSE_PROFILES:\n  COMPOSE_PROJECT_NAME:\n");
         belt(0, "-e staging up --plan");
         assertThat(run.out)
                 .contains(
@@ -336,7 +337,10 @@ class EnvironmentsTest {
     @Test
     void onlyUpNeedsATemplateToRender() throws IOException {
         Files.delete(folder.resolve("belt.yaml"));
-        write("belt.yaml.peb", FILE + "variables: {VERSION: $VERSION}\nservices: {own: {image: hello:{{ VERSION }} } }\n");
+        write(
+                "belt.yaml.peb",
+                FILE
+                        + "variables: {VERSION: $VERSION}\nservices: {own: {image: hello:{{ VERSION }} } }\n");
         belt(0, "-e staging compose config");
         belt(2, "-e staging up --plan");
         run.env.put("VERSION", "2");

@@ -517,7 +517,9 @@ class StoredSecretsTest {
         assertThat(belt(ada, 0, "secret set DB_PASSWORD --from-command 'echo db-second'"))
                 .contains("these now have the value: shop_db, shop_web");
         assertThat(belt(ada, 10, "compose rollback"))
-                .contains("secret password of shop_db would return", "DATABASE_URL of shop_web would return")
+                .contains(
+                        "secret password of shop_db would return",
+                        "DATABASE_URL of shop_web would return")
                 .doesNotContain("SECRET_KEY of", "of shop_cache");
 
         assertThat(belt(ada, 0, "history --expand")).contains("--from-command [REDACTED]");
@@ -525,7 +527,8 @@ class StoredSecretsTest {
         belt(ada, 2, "plan --save a.plan secret set DB_PASSWORD --from-command 'echo db-second'");
         var state = new ByteArrayOutputStream();
         world.served().nodes().store().save(state);
-        assertThat(printed + state.toString(StandardCharsets.ISO_8859_1)).doesNotContain("db-second");
+        assertThat(printed + state.toString(StandardCharsets.ISO_8859_1))
+                .doesNotContain("db-second");
     }
 
     @Test

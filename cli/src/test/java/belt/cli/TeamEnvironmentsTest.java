@@ -196,8 +196,8 @@ class TeamEnvironmentsTest {
     /// The commit that deletes the variable files does not reach Ada.
     private void storeSecrets() throws IOException {
         belt(owner, 2, "secret import .env");
- belt(owner, 2, "secret ls --stored");
- assertThat(owner.err).contains("no environment is selected");
+        belt(owner, 2, "secret ls --stored");
+        assertThat(owner.err).contains("no environment is selected");
         belt(owner, 10, "-e staging secret import .env");
         assertThat(owner.err).contains("cli.other-environment");
         VARIABLE_FILES.forEach((environment, file) -> {
@@ -211,7 +211,10 @@ class TeamEnvironmentsTest {
             Files.writeString(
                     checkout.resolve("belt.yaml"),
                     Files.readString(checkout.resolve("belt.yaml"))
-                                    .replaceAll(" *env_file: .*\n", "").replace("{RELEASE: ", "{DB: 'db://app:${PASSWORD}@db', KEY: '${KEY}', RELEASE: "));
+                            .replaceAll(" *env_file: .*\n", "")
+                            .replace(
+                                    "{RELEASE: ",
+                                    "{DB: 'db://app:${PASSWORD}@db', KEY: '${KEY}', RELEASE: "));
         }
         ci.env.put("RELEASE", "4");
         // Only production has stored it, so no file has its name any more.
@@ -276,7 +279,7 @@ class TeamEnvironmentsTest {
                         "down",
                         "rm @all",
                         "compose -p shop down",
- "secret ls --stored -p shop",
+                        "secret ls --stored -p shop",
                         "stack rm shop",
                         "service rm shop_web",
                         "exec shop_web true",

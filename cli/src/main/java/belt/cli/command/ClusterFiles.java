@@ -32,12 +32,12 @@ public final class ClusterFiles {
         }
         if (found.size() > 1 && found.getLast().toString().endsWith(".peb")) {
             throw new BeltException.InvalidInput(
-                            FileProblem.DUPLICATE, "%s has both %s and %s"
-                                    .formatted(
-                                            directory,
-                                            found.getFirst().getFileName(),
-                                            found.getLast().getFileName()))
-                    ;
+                    FileProblem.DUPLICATE,
+                    "%s has both %s and %s"
+                            .formatted(
+                                    directory,
+                                    found.getFirst().getFileName(),
+                                    found.getLast().getFileName()));
         }
         return found.isEmpty() ? Optional.empty() : Optional.of(found.getFirst());
     }
@@ -58,7 +58,11 @@ public final class ClusterFiles {
     }
 
     private static ClusterTemplate parse(Call call, Path file, String text) {
-        return new ClusterTemplate(file.toString(), text, call.io().environment()::deploymentVariable, call.out()::warnOnce);
+        return new ClusterTemplate(
+                file.toString(),
+                text,
+                call.io().environment()::deploymentVariable,
+                call.out()::warnOnce);
     }
 
     /// Empty if the file mentions none of the keys.

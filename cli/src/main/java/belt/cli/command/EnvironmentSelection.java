@@ -75,7 +75,9 @@ public final class EnvironmentSelection {
         boolean optional =
                 !guesses
                         && (spec.name().equals("port-forward")
-                                || (spec.name().startsWith("secret ") && reads(call) && !needsProject(call)));
+                                || (spec.name().startsWith("secret ")
+                                        && reads(call)
+                                        && !needsProject(call)));
         return optional && onContext(call, template.get()).size() != 1
                 ? call
                 : select(call, choose(call, template.get()));
@@ -234,10 +236,11 @@ public final class EnvironmentSelection {
         String name = call.spec().name();
         Stream<String> words = call.arguments().stream();
         return switch (name) {
-                    case "service create" -> Stream.empty();
-                    // A machine may have the name of a project.
-                    case "exec" -> words.limit(1).filter(word -> word.contains("_"));
-                    case "op cancel" -> words.map(word -> word.substring(word.indexOf('/') + 1));
-                    default -> SCOPED.contains(name.split(" ", -1)[0]) ? words : Stream.empty(); };
+            case "service create" -> Stream.empty();
+            // A machine may have the name of a project.
+            case "exec" -> words.limit(1).filter(word -> word.contains("_"));
+            case "op cancel" -> words.map(word -> word.substring(word.indexOf('/') + 1));
+            default -> SCOPED.contains(name.split(" ", -1)[0]) ? words : Stream.empty();
+        };
     }
 }

@@ -57,9 +57,14 @@ final class SecretChange {
                             .forEach(name ->
                                     call.out().result(Result.of("secret", name, "stored"), name));
                     if (!rotation.renewed().isEmpty()) {
- call.out().say((call.has(detach) ? "these are getting the value: " : "these now have the value: ") + Risks.named(rotation.renewed()));
- }
- if (!rotation.later().isEmpty()) {
+                        call.out()
+                                .say(
+                                        (call.has(detach)
+                                                        ? "these are getting the value: "
+                                                        : "these now have the value: ")
+                                                + Risks.named(rotation.renewed()));
+                    }
+                    if (!rotation.later().isEmpty()) {
                         call.out()
                                 .say(
                                         "these get the value when they next start: "

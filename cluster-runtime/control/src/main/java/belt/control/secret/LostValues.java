@@ -154,8 +154,7 @@ public final class LostValues {
                         ? new Credentials.Values(Map.of(), Set.of())
                         : Credentials.of(before, histories::findContent);
         // A literal that replaces a reference may be the value that is stored.
-        Map<String, String> running =
-                before == null ? Map.of() : histories.resolved(before).all();
+        Map<String, String> running = before == null ? Map.of() : histories.resolved(before).all();
         Fingerprints known = Fingerprints.read(view, history);
         values.all()
                 .forEach((subject, value) -> {

@@ -21,7 +21,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /// The actions that note a new value in its {@link ValueHistory}. They belong in the transaction that stores the value, whose expected version
@@ -53,7 +52,10 @@ public record ValueHistories(View view) {
     /// With the current values of the stored secrets in place of their references.
     Credentials.Values resolved(ServiceSpec spec) {
         var secrets = new StoredSecrets(view, spec.project());
-        return Credentials.of(spec, this::findContent, name -> secrets.find(name).map(each -> secrets.value(each).reveal()).orElse(""));
+        return Credentials.of(
+                spec,
+                this::findContent,
+                name -> secrets.find(name).map(each -> secrets.value(each).reveal()).orElse(""));
     }
 
     /// A cluster gets its data key with its first secret or deployment, and notes nothing before.
@@ -68,7 +70,7 @@ public record ValueHistories(View view) {
                 || (before != null && before.container().equals(after.container()))) {
             return List.of();
         }
-        
+
         List<Credentials.Values> specs =
                 Stream.concat(Stream.ofNullable(before), Stream.of(after))
                         .map(this::resolved)

@@ -32,8 +32,6 @@ public interface DeclaredVariables {
     /// The variables whose value in the shell the environment has replaced so far.
     List<String> overriddenInShell();
 
-    
-
     /// The real paths of the files that only other environments read, each with the name of one.
     Map<Path, String> foreignFiles();
 }

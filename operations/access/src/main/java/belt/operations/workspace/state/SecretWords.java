@@ -49,7 +49,10 @@ public final class SecretWords {
     /// Whether what this option, variable or key holds is a secret.
     public static boolean isSecret(String name) {
         String plain = name.replaceFirst("^-+", "").toLowerCase(Locale.ROOT).replace('_', '-');
-        return name.equals(FROM_COMMAND) || (!PLAIN.contains(plain) && ENDS.stream().anyMatch(end -> plain.equals(end) || plain.endsWith("-" + end)));
+        return name.equals(FROM_COMMAND)
+                || (!PLAIN.contains(plain)
+                        && ENDS.stream()
+                                .anyMatch(end -> plain.equals(end) || plain.endsWith("-" + end)));
     }
 
     /// The words with each secret replaced.

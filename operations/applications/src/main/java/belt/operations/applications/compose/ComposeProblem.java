@@ -5,7 +5,9 @@ import belt.core.ProblemCode;
 /// What can be wrong with a compose file beside its form.
 public enum ComposeProblem implements ProblemCode {
     UNSUPPORTED("compose.unsupported-key", "Change the key as the message describes"),
-    VARIABLE("compose.variable", "Set the variable, store it with belt secret set, or reach stored secrets with belt use --import"),
+    VARIABLE(
+            "compose.variable",
+            "Set the variable, store it with belt secret set, or reach stored secrets with belt use --import"),
     STORED_SECRET(
             "compose.stored-secret", "Use another variable there, or remove the stored secret"),
     OTHER_NAME("compose.other-name", "Set name: in the Compose file to the intended stack"),

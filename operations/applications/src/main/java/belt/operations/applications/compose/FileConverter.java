@@ -90,7 +90,9 @@ record FileConverter(Namespace names, FileKind kind, Environment environment) {
                             .or(() -> environment.deploymentVariable(variable))
                             .or(() -> names.compose().variables().apply(variable))
                             .orElse(null);
-            if (value == null) { throw new BeltException.InvalidInput( ComposeProblem.VARIABLE,
+            if (value == null) {
+                throw new BeltException.InvalidInput(
+                        ComposeProblem.VARIABLE,
                         place
                                 + ": "
                                 + key

@@ -1,20 +1,18 @@
 package belt.operations.up.clusterfile;
 
-import belt.core.ShellWords;
 import belt.core.BeltException;
-import java.util.regex.Pattern;
-import java.util.function.Consumer;
+import belt.core.ShellWords;
 import belt.core.yaml.YamlExpansion;
 import belt.core.yaml.YamlNode;
 import belt.core.yaml.YamlNode.Mapping;
 import belt.core.yaml.YamlProblem;
-import belt.operations.workspace.file.OperatorFile;
 import belt.templates.YamlTemplate;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// A cluster file as the operator wrote it. Only {@link #render} loads Pebble.
@@ -29,7 +27,8 @@ public final class ClusterTemplate {
                     .toList();
 
     /// Outside quotes and comments, and none of Docker's own templates, such as `{{.Task.Slot}}`.
-    private static final Pattern PEBBLE_TAG = Pattern.compile("(?m)^[^#'\"\\n]*?(\\{[%#]|\\{\\{-? *[A-Za-z_])");
+    private static final Pattern PEBBLE_TAG =
+            Pattern.compile("(?m)^[^#'\"\\n]*?(\\{[%#]|\\{\\{-? *[A-Za-z_])");
 
     private final String label;
     private final String text;
@@ -50,7 +49,11 @@ public final class ClusterTemplate {
     /// @param label the file's path
     /// @param shell looks up the operator's variables
     /// @param warnings may get the same text several times
-    public ClusterTemplate(String label, String text, Function<String, Optional<String>> shell, Consumer<String> warnings) {
+    public ClusterTemplate(
+            String label,
+            String text,
+            Function<String, Optional<String>> shell,
+            Consumer<String> warnings) {
         this.warnings = warnings;
         this.label = label;
         this.text = text;

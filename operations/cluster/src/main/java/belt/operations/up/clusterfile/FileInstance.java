@@ -1,6 +1,5 @@
 package belt.operations.up.clusterfile;
 
-import java.util.regex.Pattern;
 import belt.core.BeltException;
 import belt.core.yaml.YamlNode;
 import belt.core.yaml.YamlNode.Mapping;
@@ -16,18 +15,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListSet;
-import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /// A cluster file together with its variables, for one of its environments if it has any. Files are read only when a variable is needed.
 public final class FileInstance {
@@ -42,7 +39,7 @@ public final class FileInstance {
     private final Function<String, Optional<String>> shell;
     private final Set<String> fromShell = new ConcurrentSkipListSet<>();
     private final Set<String> overridden = new ConcurrentSkipListSet<>();
-    
+
     private final Set<Path> dotEnvRead = new ConcurrentSkipListSet<>();
     private final Layer ownName;
     private final Layer ownInline;
@@ -60,8 +57,6 @@ public final class FileInstance {
 
     /// For the paths under `env_file`, and for names that must be known even if those files are missing.
     private final FileVariables fileless;
-
-    
 
     /// @param environment empty for a file without environments
     FileInstance(
@@ -125,7 +120,9 @@ public final class FileInstance {
                 .anyMatch(entry ->
                         entry.isNull()
                                 || (entry instanceof YamlNode.Scalar scalar
-                                        && reference.matcher(scalar.text().replace("$$", "")).find()));
+                                        && reference
+                                                .matcher(scalar.text().replace("$$", ""))
+                                                .find()));
     }
 
     /// Looks a variable up in the shell alone, as a file that is not a template does.
@@ -319,9 +316,14 @@ public final class FileInstance {
                                         .or(() -> ownInline.find(name, all))
                                         .or(() -> ownFiles.find(name, all));
         FileVariables forCluster = sharing.isShared() ? over(own, exported) : variables;
-        // Like those of a provider, the credentials under dns and alerts can always come from the shell.
+        // Like those of a provider, the credentials under dns and alerts can always come from the
+        // shell.
         FileVariables credentials =
-                over(own, (name, all) -> (all.isNested() ? findAccepted(name) : findExported(name)).map(value -> value));
+                over(
+                        own,
+                        (name, all) ->
+                                (all.isNested() ? findAccepted(name) : findExported(name))
+                                        .map(value -> value));
         if (sharing.isShared()) {
             // The choice of the common files must not depend on the environment either.
             paths(template.find(ClusterFileKeys.ENV_FILE), forCluster);
@@ -429,8 +431,6 @@ public final class FileInstance {
         public Set<String> takenFromShell() {
             return fromShell;
         }
-
-        
 
         @Override
         public List<String> overriddenInShell() {

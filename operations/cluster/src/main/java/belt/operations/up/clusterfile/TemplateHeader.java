@@ -1,12 +1,12 @@
 package belt.operations.up.clusterfile;
 
-import java.util.regex.MatchResult;
 import belt.core.BeltException;
 import belt.core.yaml.Place;
 import belt.core.yaml.YamlNode;
 import belt.templates.TemplateProblem;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -34,7 +34,7 @@ final class TemplateHeader {
         for (Section section : sections) {
             if (!section.plain() && keys.contains(section.key())) {
                 requireBalanced(label, text);
- throw notPlain(new Place(label, line, 1), section.key());
+                throw notPlain(new Place(label, line, 1), section.key());
             }
             boolean wanted =
                     keys.contains(section.key()) || (hasAliases && section.key().startsWith("x-"));
@@ -70,13 +70,17 @@ final class TemplateHeader {
                 break;
             } else {
                 throw place(label, code, tag)
-                        .wrong(TemplateProblem.BROKEN, "{% end" + name + " %} has no {% " + name + " %}");
+                        .wrong(
+                                TemplateProblem.BROKEN,
+                                "{% end" + name + " %} has no {% " + name + " %}");
             }
         }
         if (!open.isEmpty()) {
             String name = open.getLast().group(2);
             throw place(label, code, open.getLast())
-                    .wrong(TemplateProblem.BROKEN, "{% " + name + " %} has no {% end" + name + " %}");
+                    .wrong(
+                            TemplateProblem.BROKEN,
+                            "{% " + name + " %} has no {% end" + name + " %}");
         }
     }
 
@@ -91,8 +95,7 @@ final class TemplateHeader {
     private static List<Section> sections(String text) {
         var sections = new ArrayList<Section>();
         int depth = 0;
-        for (String part :
-                SECTION.split(withoutComments(text), -1)) {
+        for (String part : SECTION.split(withoutComments(text), -1)) {
             Matcher key = KEY.matcher(part);
             sections.add(
                     new Section(

@@ -3,13 +3,13 @@ package belt.operations.up.clusterfile;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import belt.operations.workspace.file.OperatorFile;
 import belt.client.PublishedPort;
 import belt.core.BeltException;
 import belt.model.Resources;
 import belt.model.ServiceMode;
 import belt.model.ServiceSpec;
 import belt.model.state.ProxySettings;
+import belt.operations.workspace.file.OperatorFile;
 import belt.provision.system.SystemRelease;
 import java.nio.file.Path;
 import java.util.List;
@@ -32,7 +32,11 @@ class ClusterFileReaderTest {
     @Test
     void readsTheQuickstart() {
         Path path = Path.of("../../examples/quickstart.yaml");
-ClusterFile file = ClusterFileReader.read(new ClusterTemplate(path.toString(), OperatorFile.text(path),
+        ClusterFile file =
+                ClusterFileReader.read(
+                        new ClusterTemplate(
+                                        path.toString(),
+                                        OperatorFile.text(path),
                                         _ -> Optional.empty())
                                 .instance(),
                         5,

@@ -3,10 +3,10 @@ package belt.operations.up.clusterfile;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import belt.operations.workspace.file.OperatorFile;
 import belt.core.BeltException;
 import belt.core.NodePattern;
 import belt.operations.workspace.file.FileProblem;
+import belt.operations.workspace.file.OperatorFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,7 +39,10 @@ class ClusterTemplateTest {
 
     private ClusterFile read(String name, String text) throws IOException {
         return ClusterFileReader.read(
-                new ClusterTemplate(write(name, text).toString(), OperatorFile.text(folder.resolve(name)), each -> Optional.ofNullable(shell.get(each)))
+                new ClusterTemplate(
+                                write(name, text).toString(),
+                                OperatorFile.text(folder.resolve(name)),
+                                each -> Optional.ofNullable(shell.get(each)))
                         .instance(),
                 NodePattern.LIMIT,
                 Map.of());
@@ -242,6 +245,22 @@ class ClusterTemplateTest {
     }
 
     @Test
+    void anEnvironmentTakesCredentialsFromTheShellUnlessItHasItsOwn() {
+        String text =
+                HEAD
+                        + "environments: {a: {}, b: {variables: {HOOK: own}}, c: {variables: {HOOK: '${OTHER:-none}'}}}";
+        var template = new ClusterTemplate(PLAIN, text, _ -> Optional.of("exported"));
+        Map.of("a", "exported", "b", "own", "c", "none")
+                .forEach((environment, expected) ->
+                        assertThat(
+                                        template.instance(environment)
+                                                .render()
+                                                .credentials()
+                                                .apply("HOOK"))
+                                .contains(expected));
+    }
+
+    @Test
     void aLoopCanMakeFixedAndAutoscaledGroupsFromOneLine() throws IOException {
         ClusterFile file =
                 read(
@@ -326,10 +345,12 @@ class ClusterTemplateTest {
     void anUnbalancedTagIsReportedItself() {
         Map.of(
                         "{% for i in 1..2 %}", "4:1: {% for %} has no {% endfor %}",
-                        "{% for i in 1..2 %}\n{% if true %}\n{% endfor %}", "5:1: {% if %} has no {% endif %}",
+                        "{% for i in 1..2 %}\n{% if true %}\n{% endfor %}",
+                                "5:1: {% if %} has no {% endif %}",
                         "{% endif %}", "4:1: {% endif %} has no {% if %}")
                 .forEach((tags, expected) ->
-                        assertThat(error(PEBBLE, HEAD + tags + "\nproject: .\n")).startsWith(PEBBLE + ":" + expected));
+                        assertThat(error(PEBBLE, HEAD + tags + "\nproject: .\n"))
+                                .startsWith(PEBBLE + ":" + expected));
         assertThat(error(PEBBLE, HEAD + "{% for i in 1..2 %}\n")).contains("endfor");
     }
 
