@@ -62,9 +62,12 @@ final class TemplateHeader {
             String innermost = open.isEmpty() ? "" : open.getLast().group(2);
             if (ends && name.equals(innermost)) {
                 open.removeLast();
-            } else if (innermost.equals("verbatim")) {
                 continue;
-            } else if (!ends) {
+            }
+            if (innermost.equals("verbatim")) {
+                continue;
+            }
+            if (!ends) {
                 open.add(tag);
             } else if (open.stream().anyMatch(each -> each.group(2).equals(name))) {
                 break;

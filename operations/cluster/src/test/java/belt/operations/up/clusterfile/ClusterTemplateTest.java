@@ -248,7 +248,7 @@ class ClusterTemplateTest {
     void anEnvironmentTakesCredentialsFromTheShellUnlessItHasItsOwn() {
         String text =
                 HEAD
-                        + "environments: {a: {}, b: {variables: {HOOK: own}}, c: {variables: {HOOK: '${OTHER:-none}'}}}";
+                        + "environments: {a: {}, b: {cluster: b, variables: {HOOK: own}}, c: {cluster: c, variables: {HOOK: '${OTHER:-none}'}}}";
         var template = new ClusterTemplate(PLAIN, text, _ -> Optional.of("exported"));
         Map.of("a", "exported", "b", "own", "c", "none")
                 .forEach((environment, expected) ->
