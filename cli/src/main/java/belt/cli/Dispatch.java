@@ -7,6 +7,7 @@ import belt.cli.problem.CliProblem;
 import belt.core.BeltException;
 import belt.core.Nearest;
 import belt.core.ShellWords;
+import belt.operations.workspace.state.SecretWords;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -105,7 +106,7 @@ record Dispatch(List<String> before, String group, @Nullable Command command, Li
         }
         List<String> full = group.isEmpty() ? tree.endingWith(wrong) : List.of();
         if (full.size() == 1) {
-            String rest = ShellWords.join(words.subList(1, words.size()));
+            String rest = ShellWords.join(SecretWords.redacted(words.subList(1, words.size())));
             return problem.withRemedy(("belt " + full.getFirst() + " " + rest).strip());
         }
         List<String> near = Nearest.to(wrong, tree.wordsAfter(group));
@@ -116,6 +117,6 @@ record Dispatch(List<String> before, String group, @Nullable Command command, Li
         var corrected = new ArrayList<>(words);
         corrected.set(end - 1, near.getFirst());
         return problem.withDetail(Nearest.hint(wrong, tree.wordsAfter(group)))
-                .withRemedy("belt " + ShellWords.join(corrected));
+                .withRemedy("belt " + ShellWords.join(SecretWords.redacted(corrected)));
     }
 }

@@ -32,13 +32,12 @@ public final class ClusterFiles {
         }
         if (found.size() > 1 && found.getLast().toString().endsWith(".peb")) {
             throw new BeltException.InvalidInput(
-                            FileProblem.UNREADABLE,
-                            "%s has both %s and %s"
-                                    .formatted(
-                                            directory,
-                                            found.getFirst().getFileName(),
-                                            found.getLast().getFileName()))
-                    .withDetail("remove or rename one of them");
+                    FileProblem.DUPLICATE,
+                    "%s has both %s and %s"
+                            .formatted(
+                                    directory,
+                                    found.getFirst().getFileName(),
+                                    found.getLast().getFileName()));
         }
         return found.isEmpty() ? Optional.empty() : Optional.of(found.getFirst());
     }
@@ -55,7 +54,15 @@ public final class ClusterFiles {
     }
 
     public static ClusterTemplate read(Call call, Path file) {
-        return ClusterTemplate.read(file, call.io().environment()::deploymentVariable);
+        return parse(call, file, OperatorFile.text(file));
+    }
+
+    private static ClusterTemplate parse(Call call, Path file, String text) {
+        return new ClusterTemplate(
+                file.toString(),
+                text,
+                call.io().environment()::deploymentVariable,
+                call.out()::warnOnce);
     }
 
     /// Empty if the file mentions none of the keys.
@@ -63,11 +70,7 @@ public final class ClusterFiles {
         String text = OperatorFile.text(file);
         for (String key : keys) {
             if (text.contains(key)) {
-                return Optional.of(
-                        new ClusterTemplate(
-                                file.toString(),
-                                text,
-                                call.io().environment()::deploymentVariable));
+                return Optional.of(parse(call, file, text));
             }
         }
         return Optional.empty();

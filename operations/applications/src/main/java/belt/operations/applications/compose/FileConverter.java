@@ -92,7 +92,7 @@ record FileConverter(Namespace names, FileKind kind, Environment environment) {
                             .orElse(null);
             if (value == null) {
                 throw new BeltException.InvalidInput(
-                        YamlProblem.BAD_VALUE,
+                        ComposeProblem.VARIABLE,
                         place
                                 + ": "
                                 + key

@@ -1,16 +1,18 @@
 package belt.operations.up.clusterfile;
 
+import belt.core.BeltException;
+import belt.core.ShellWords;
 import belt.core.yaml.YamlExpansion;
 import belt.core.yaml.YamlNode;
 import belt.core.yaml.YamlNode.Mapping;
 import belt.core.yaml.YamlProblem;
-import belt.operations.workspace.file.OperatorFile;
 import belt.templates.YamlTemplate;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// A cluster file as the operator wrote it. Only {@link #render} loads Pebble.
@@ -24,9 +26,14 @@ public final class ClusterTemplate {
             Stream.concat(ClusterFileKeys.SETTINGS.stream(), ClusterFileKeys.TARGET.stream())
                     .toList();
 
+    /// Outside quotes and comments, and none of Docker's own templates, such as `{{.Task.Slot}}`.
+    private static final Pattern PEBBLE_TAG =
+            Pattern.compile("(?m)^[^#'\"\\n]*?(\\{[%#]|\\{\\{-? *[A-Za-z_])");
+
     private final String label;
     private final String text;
     private final Function<String, Optional<String>> shell;
+    private final Consumer<String> warnings;
 
     /// Of a Pebble template only the keys that are read before rendering.
     private final YamlNode written;
@@ -34,19 +41,44 @@ public final class ClusterTemplate {
     private final YamlNode merged;
     private final Map<String, YamlNode> environments;
 
+    /// Without warnings.
+    public ClusterTemplate(String label, String text, Function<String, Optional<String>> shell) {
+        this(label, text, shell, _ -> {});
+    }
+
     /// @param label the file's path
     /// @param shell looks up the operator's variables
-    public ClusterTemplate(String label, String text, Function<String, Optional<String>> shell) {
+    /// @param warnings may get the same text several times
+    public ClusterTemplate(
+            String label,
+            String text,
+            Function<String, Optional<String>> shell,
+            Consumer<String> warnings) {
+        this.warnings = warnings;
         this.label = label;
         this.text = text;
         this.shell = shell;
         this.written =
-                isPebble() ? TemplateHeader.read(label, text, HEADER) : YamlNode.read(label, text);
+                isPebble() ? TemplateHeader.read(label, text, HEADER) : readPlain(label, text);
         this.merged = merge(written);
         this.environments =
                 find(ClusterFileKeys.ENVIRONMENTS)
                         .map(ClusterTemplate::readEnvironments)
                         .orElse(Map.of());
+    }
+
+    private static YamlNode readPlain(String label, String text) {
+        try {
+            return YamlNode.read(label, text);
+        } catch (BeltException.InvalidInput e) {
+            if (PEBBLE_TAG.matcher(text).find()) {
+                e.withDetail(
+                                e.detail().map(detail -> detail + "\n").orElse("")
+                                        + "Pebble's tags work only in a file whose name ends in .peb")
+                        .withRemedy(ShellWords.join(List.of("mv", label, label + ".peb")));
+            }
+            throw e;
+        }
     }
 
     private static Map<String, YamlNode> readEnvironments(YamlNode node) {
@@ -67,8 +99,8 @@ public final class ClusterTemplate {
         return entries;
     }
 
-    public static ClusterTemplate read(Path file, Function<String, Optional<String>> shell) {
-        return new ClusterTemplate(file.toString(), OperatorFile.text(file), shell);
+    void warn(String message) {
+        warnings.accept(message);
     }
 
     private static YamlNode merge(YamlNode root) {

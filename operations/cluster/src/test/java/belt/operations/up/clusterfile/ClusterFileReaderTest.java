@@ -9,6 +9,7 @@ import belt.model.Resources;
 import belt.model.ServiceMode;
 import belt.model.ServiceSpec;
 import belt.model.state.ProxySettings;
+import belt.operations.workspace.file.OperatorFile;
 import belt.provision.system.SystemRelease;
 import java.nio.file.Path;
 import java.util.List;
@@ -30,10 +31,12 @@ class ClusterFileReaderTest {
 
     @Test
     void readsTheQuickstart() {
+        Path path = Path.of("../../examples/quickstart.yaml");
         ClusterFile file =
                 ClusterFileReader.read(
-                        ClusterTemplate.read(
-                                        Path.of("../../examples/quickstart.yaml"),
+                        new ClusterTemplate(
+                                        path.toString(),
+                                        OperatorFile.text(path),
                                         _ -> Optional.empty())
                                 .instance(),
                         5,
