@@ -53,6 +53,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -328,6 +329,13 @@ final class ClusterCopy implements AutoCloseable {
         apply(new Action.RemoveClaim(claim.volume(), Action.ANY_VERSION));
         var holders = new HashSet<>(view.copies(claim.volume()).keySet());
         holders.add(claim.node());
+        // A copy that an earlier move has left on a node does not keep the volume from returning.
+        Set<NodeId> former =
+                usableNodes().stream()
+                        .map(Node::id)
+                        .filter(id -> report(id).retained().contains(claim.volume()))
+                        .collect(Collectors.toSet());
+        holders.addAll(former);
         for (NodeId holder : holders) {
             NodeVolumes report = report(holder);
             var rest =
@@ -335,7 +343,11 @@ final class ClusterCopy implements AutoCloseable {
                             report.volumes().stream()
                                     .filter(each -> !each.name().equals(claim.volume()))
                                     .toList(),
-                            report.retained(),
+                            report.retained().stream()
+                                    .filter(name ->
+                                            !former.contains(holder)
+                                                    || !name.equals(claim.volume()))
+                                    .toList(),
                             report.paths());
             apply(
                     new Action.PutResource(

@@ -245,6 +245,26 @@ class PreviewsTest {
         assertThat(preview(placement(drain, true))).isEqualTo(Preview.NONE);
     }
 
+    @Test
+    void aSharedVolumeCanReturnToTheNodeThatItWasMovedFrom() throws InterruptedException {
+        cluster.reportsContainers = true;
+        start(1000, 1000);
+        ServiceSpec shared = database().withLabel(ClaimLabel.OVERLAP, "rows");
+        NodeId holder = nodeOf(create(shared));
+        create(shared.withName("reader"));
+        NodeId former = nodes.get(1 - nodes.indexOf(holder));
+        cluster.propose(
+                new Action.PutResource(
+                        NodeVolumes.KIND.encode(
+                                former.value(), new NodeVolumes(List.of(), List.of("rows"))),
+                        Action.ANY_VERSION));
+
+        assertThat(
+                        preview(placement(List.of(new Step.Evacuate(holder, Fate.DRAINED)), true))
+                                .stranded())
+                .isEmpty();
+    }
+
     @ParameterizedTest
     @MethodSource("seeds")
     void aDryRunCountsTheTasksThatThenStayPending(int seed) throws InterruptedException {
