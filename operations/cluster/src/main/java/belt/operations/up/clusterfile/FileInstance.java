@@ -316,14 +316,6 @@ public final class FileInstance {
                                         .or(() -> ownInline.find(name, all))
                                         .or(() -> ownFiles.find(name, all));
         FileVariables forCluster = sharing.isShared() ? over(own, exported) : variables;
-        // Like those of a provider, the credentials under dns and alerts can always come from the
-        // shell.
-        FileVariables credentials =
-                over(
-                        own,
-                        (name, all) ->
-                                (all.isNested() ? findAccepted(name) : findExported(name))
-                                        .map(value -> value));
         if (sharing.isShared()) {
             // The choice of the common files must not depend on the environment either.
             paths(template.find(ClusterFileKeys.ENV_FILE), forCluster);
@@ -334,7 +326,7 @@ public final class FileInstance {
         }
         return new ClusterFile.Source(
                 settings(),
-                credentials::findText,
+                forCluster::findText,
                 new RenderedFile(root, forCluster.secrets()),
                 true);
     }

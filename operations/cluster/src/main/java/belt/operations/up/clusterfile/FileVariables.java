@@ -65,7 +65,7 @@ final class FileVariables {
     }
 
     /// Whether the current lookup is for a reference in another value.
-    synchronized boolean isNested() {
+    private synchronized boolean isNested() {
         return depth > 1;
     }
 

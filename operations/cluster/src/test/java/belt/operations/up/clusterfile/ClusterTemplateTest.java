@@ -245,12 +245,13 @@ class ClusterTemplateTest {
     }
 
     @Test
-    void anEnvironmentTakesCredentialsFromTheShellUnlessItHasItsOwn() {
+    void anEnvironmentTakesCredentialsFromTheShellOnlyIfItAsks() {
         String text =
                 HEAD
-                        + "environments: {a: {}, b: {cluster: b, variables: {HOOK: own}}, c: {cluster: c, variables: {HOOK: '${OTHER:-none}'}}}";
+                        + "environments: {a: {}, b: {cluster: b, variables: {HOOK: own}}, c: {cluster: c, variables: {HOOK: '${OTHER:-none}'}}, d: {cluster: d, variables: {HOOK: null}}}";
         var template = new ClusterTemplate(PLAIN, text, _ -> Optional.of("exported"));
-        Map.of("a", "exported", "b", "own", "c", "none")
+        assertThat(template.instance("a").render().credentials().apply("HOOK")).isEmpty();
+        Map.of("b", "own", "c", "none", "d", "exported")
                 .forEach((environment, expected) ->
                         assertThat(
                                         template.instance(environment)
