@@ -10,17 +10,16 @@ import zipfile
 from xml.etree import ElementTree
 
 ROOT = pathlib.Path(__file__).resolve().parents[3]
-DIRECTORY = ROOT / "cluster-runtime/daemon/target/bundle"
 
 
-def original() -> pathlib.Path:
-    version = ElementTree.parse(ROOT / "pom.xml").findtext("{*}version")
-    return DIRECTORY / f"beltd-{version}-linux-{platform.machine()}.tar.gz"
+def original(checkout: pathlib.Path = ROOT) -> pathlib.Path:
+    version = ElementTree.parse(checkout / "pom.xml").findtext("{*}version")
+    return checkout / f"cluster-runtime/daemon/target/bundle/beltd-{version}-linux-{platform.machine()}.tar.gz"
 
 
-def create_release(version: str) -> None:
+def create_release(version: str, checkout: pathlib.Path = ROOT) -> None:
     """Every large file grows by a byte, so an upgrade must send nearly the whole bundle."""
-    with tarfile.open(original(), "r|gz") as source, _open(version) as target:
+    with tarfile.open(original(checkout), "r|gz") as source, _open(version) as target:
         for entry in source:
             content = source.extractfile(entry).read() if entry.isfile() else b""
             if re.fullmatch(r"lib/beltd-.*\.jar", entry.name):
