@@ -29,13 +29,16 @@ public enum AddressScope {
                     new Range("fc00::", 7, PRIVATE), // unique local, RFC 4193
                     new Range("fec0::", 10, PRIVATE)); // site-local, RFC 3879
 
-    private record Range(String first, int prefix, AddressScope scope) {
+    private record Range(BigInteger first, int bits, int prefix, AddressScope scope) {
+        Range(String first, int prefix, AddressScope scope) {
+            byte[] address = InetAddress.ofLiteral(first).getAddress();
+            this(new BigInteger(1, address), 8 * address.length, prefix, scope);
+        }
+
         boolean contains(byte[] address, int length) {
-            byte[] own = InetAddress.ofLiteral(first).getAddress();
-            return own.length == address.length
+            return bits == 8 * address.length
                     && prefix <= length
-                    && new BigInteger(1, own).xor(new BigInteger(1, address)).bitLength()
-                            <= 8 * own.length - prefix;
+                    && first.xor(new BigInteger(1, address)).bitLength() <= bits - prefix;
         }
     }
 

@@ -27,12 +27,34 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import java.util.zip.InflaterInputStream;
+import org.jspecify.annotations.Nullable;
 
 /// Renews the certificates of the nodes' APIs on the leader, with the operator CA from the mirror of the operators' folder. Key and names
 /// stay the same, so a node gains nothing by sending another node's certificate.
-public record ApiCertificateIssuer(Store store, ResourceOps resources, InstantSource clock) {
+public final class ApiCertificateIssuer {
     private static final String ROOT = "pki/ca.pem";
     private static final String KEY = "pki/ca-key.pem";
+
+    /// What was last read from the mirror. Thousands of nodes ask at once when they join, and during a rotation.
+    private record Keys(List<StoredResource> parts, Map<String, String> files) {}
+
+    private record Signer(String root, Secret key, OperatorCa ca) {}
+
+    private final Store store;
+    private final ResourceOps resources;
+    private final InstantSource clock;
+    private volatile Keys keys = new Keys(List.of(), Map.of());
+    private volatile @Nullable Signer signer;
+
+    ApiCertificateIssuer(Store store, ResourceOps resources, InstantSource clock) {
+        this.store = store;
+        this.resources = resources;
+        this.clock = clock;
+    }
+
+    ResourceOps resources() {
+        return resources;
+    }
 
     public CertificateMessage.ApiCertificate renew(CertificateMessage.ApiCertificate present) {
         try {
@@ -56,11 +78,7 @@ public record ApiCertificateIssuer(Store store, ResourceOps resources, InstantSo
                 return new CertificateMessage.ApiKeyReply(
                         "", "the request is not signed with the certificate's key");
             }
-            var ca =
-                    OperatorCa.of(
-                            policy.issuer(),
-                            Secret.of(mirroredKeys().getOrDefault(KEY, "")),
-                            clock);
+            var ca = signer(policy.issuer(), Secret.of(mirroredKeys().getOrDefault(KEY, "")));
             return new CertificateMessage.ApiKeyReply(
                     ca.reissueServer(
                                     current,
@@ -89,7 +107,7 @@ public record ApiCertificateIssuer(Store store, ResourceOps resources, InstantSo
         if (root == null || key == null) {
             throw failure("the cluster has no copy of the operator CA");
         }
-        var ca = OperatorCa.of(root, Secret.of(key), clock);
+        var ca = signer(root, Secret.of(key));
         if (!Validity.of(ca.root()).contains(clock.instant())) {
             throw failure(
                     "the operator CA " + Validity.of(ca.root()).describeViolation(clock.instant()));
@@ -97,22 +115,38 @@ public record ApiCertificateIssuer(Store store, ResourceOps resources, InstantSo
         return ca;
     }
 
+    private OperatorCa signer(String root, Secret key) {
+        Signer last = signer;
+        if (last == null || !last.root().equals(root) || !last.key().equals(key)) {
+            last = new Signer(root, key, OperatorCa.of(root, key, clock));
+            signer = last;
+        }
+        return last.ca();
+    }
+
     /// A part of the mirror is a deflated JSON object that maps file names to their content.
     private Map<String, String> mirroredKeys() throws IOException {
+        List<StoredResource> parts =
+                store.read(view ->
+                        view.resources(MirrorPart.KIND).stream()
+                                .filter(part -> part.name().startsWith("keys-"))
+                                .toList());
+        Keys last = keys;
+        if (last.parts().equals(parts)) {
+            return last.files();
+        }
         var files = new HashMap<String, String>();
-        for (StoredResource part :
-                store.read(view -> List.copyOf(view.resources(MirrorPart.KIND)))) {
-            if (part.name().startsWith("keys-")) {
-                try (var in =
-                        new InflaterInputStream(
-                                new ByteArrayInputStream(resources.secret(part).toArray()))) {
-                    JsonObject entries = JsonBodies.parse(in.readAllBytes());
-                    Stream.of(ROOT, KEY)
-                            .filter(name -> !entries.text(name).isEmpty())
-                            .forEach(name -> files.put(name, entries.text(name)));
-                }
+        for (StoredResource part : parts) {
+            try (var in =
+                    new InflaterInputStream(
+                            new ByteArrayInputStream(resources.secret(part).toArray()))) {
+                JsonObject entries = JsonBodies.parse(in.readAllBytes());
+                Stream.of(ROOT, KEY)
+                        .filter(name -> !entries.text(name).isEmpty())
+                        .forEach(name -> files.put(name, entries.text(name)));
             }
         }
+        keys = new Keys(parts, files);
         return files;
     }
 
