@@ -1,10 +1,10 @@
 package belt.cli.command.compose;
 
 import belt.cli.command.Call;
-import belt.cli.command.stack.PlanningReads;
 import belt.client.ClusterClient;
 import belt.core.BeltException;
 import belt.operations.access.api.Apis;
+import belt.operations.applications.deploy.PlanningReads;
 import java.time.Duration;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;

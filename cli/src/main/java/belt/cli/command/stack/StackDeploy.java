@@ -14,6 +14,7 @@ import belt.operations.applications.compose.ComposeReader;
 import belt.operations.applications.compose.Reading;
 import belt.operations.applications.deploy.Application;
 import belt.operations.applications.deploy.DeploymentWait;
+import belt.operations.applications.deploy.PlanningReads;
 import belt.operations.applications.stack.Leftovers;
 import belt.operations.applications.stack.LiveStack;
 import belt.operations.applications.stack.image.Images;

@@ -45,7 +45,7 @@ final class UpSummary {
             boolean changed,
             Set<String> skipped)
             throws InterruptedException {
-        ClusterClient manager = apis.manager().client();
+        ClusterClient manager = apis.recentManager();
 
         PublishedPorts ports = new UpWiring(clusterContext).publishedPorts();
         List<Machine> machines = machines(file, clusterContext, skipped);

@@ -1,9 +1,14 @@
 package belt.operations.up;
 
+import belt.client.Read;
+import belt.model.dns.DnsSettings;
+import belt.model.health.AlertReceiver;
 import belt.model.kernel.KernelPolicy;
 import belt.model.kernel.KernelSettings;
+import belt.model.state.GroupPolicy;
 import belt.model.state.ProxySettings;
 import belt.operations.access.api.Apis;
+import belt.operations.applications.deploy.PlanningReads;
 import belt.operations.applications.stack.plan.StackPlan;
 import belt.operations.membership.kernel.KernelTuning;
 import belt.operations.up.clusterfile.ClusterFile;
@@ -26,7 +31,26 @@ public record ClusterComparer(
         RiskForecast risks) {
     /// @param save whether the inventory may be updated: only under the lock
     public Comparison compare(boolean save) throws InterruptedException {
-        return compare(reader.currentState(file, compose.runsHello(), save));
+        CurrentState state = reader.currentState(file, compose.runsHello(), save);
+        try (var _ = apis.readAhead(reads())) {
+            if (!state.nodes().isEmpty()) {
+                var _ = apis.manager(); // sends them
+            }
+            return compare(state);
+        }
+    }
+
+    private List<Read> reads() {
+        var reads =
+                new ArrayList<>(
+                        List.of(
+                                Read.resources(ProxySettings.KIND, ProxySettings.NAME),
+                                Read.resources(KernelSettings.KIND, KernelSettings.NAME),
+                                Read.resources(GroupPolicy.KIND, GroupPolicy.NAME),
+                                Read.resources(AlertReceiver.KIND, ""),
+                                Read.resources(DnsSettings.KIND, DnsSettings.NAME)));
+        compose.findStackName().map(PlanningReads::of).ifPresent(reads::addAll);
+        return reads;
     }
 
     /// For a cluster that has no folder yet.

@@ -392,6 +392,10 @@ public final class ComposePart {
         return plans;
     }
 
+    Optional<String> findStackName() {
+        return spec.map(StackSpec::name);
+    }
+
     /// Whether a service of the cluster's file needs a port or a name that one of a stack still has.
     public boolean givesPorts(CurrentState currentState) {
         Set<String> wanted = new HashSet<>();

@@ -2,6 +2,7 @@ package belt.operations.up;
 
 import belt.core.Deadline;
 import belt.core.Outcome;
+import belt.operations.access.ssh.SshBanner;
 import belt.provider.Machine;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -28,7 +29,7 @@ final class EarlySshCheck {
                         : new Check(
                                 Thread.startVirtualThread(() -> {
                                     try {
-                                        SshCheck.run(machines)
+                                        SshBanner.requireAll(machines)
                                                 .forEach(each -> outcomes.put(each.node(), each));
                                     } catch (InterruptedException _) {
                                         Thread.currentThread().interrupt();
@@ -38,11 +39,11 @@ final class EarlySshCheck {
                                 Deadline.in(VALID));
     }
 
-    /// As {@link SshCheck#run}, without testing machines again that have just failed.
+    /// As {@link SshBanner#requireAll}, without testing machines again that have just failed.
     List<Outcome<Machine>> finish(List<Machine> machines) throws InterruptedException {
         Check check = latest;
         if (check == null || check.valid().passed()) {
-            return SshCheck.run(machines);
+            return SshBanner.requireAll(machines);
         }
         check.thread().join();
         var outcomes = new ArrayList<Outcome<Machine>>();
@@ -54,7 +55,7 @@ final class EarlySshCheck {
                 rest.add(machine);
             }
         }
-        outcomes.addAll(SshCheck.run(rest));
+        outcomes.addAll(SshBanner.requireAll(rest));
         return outcomes;
     }
 }

@@ -105,7 +105,7 @@ record MachineSurvey(
                                             .isPresent())
                             .toList());
             doubtful.removeIf(each -> !uncontacted.contains(each.name()));
-            reached.addAll(apis.answeringPromptly(doubtful));
+            reached.addAll(apis.answeringPromptly(doubtful, nodes::isDown));
         }
         reached.forEach(each -> working.add(each.machine().name()));
         var managers = new HashSet<String>();

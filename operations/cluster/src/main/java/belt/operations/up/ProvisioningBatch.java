@@ -3,6 +3,7 @@ package belt.operations.up;
 import belt.core.BeltException;
 import belt.operations.Progress;
 import belt.operations.access.ssh.ClusterSsh;
+import belt.operations.access.ssh.SshBanner;
 import belt.operations.machines.node.NodeProvisioning;
 import belt.operations.workspace.state.Inventory;
 import belt.provider.Machine;
@@ -80,7 +81,7 @@ final class ProvisioningBatch {
         List<String> names = List.copyOf(pending);
         pending.clear();
         skipped.accept(
-                SshCheck.run(
+                SshBanner.requireAll(
                         inventory.require(names).stream()
                                 .filter(each -> each.addresses().isEmpty() || shouldBeUp(each))
                                 .toList()),

@@ -1,10 +1,8 @@
 package belt.operations.up;
 
 import belt.core.BeltException;
-import belt.core.Fanout;
 import belt.core.Outcome;
 import belt.operations.access.ssh.ClusterSsh;
-import belt.operations.access.ssh.SshBanner;
 import belt.operations.workspace.cluster.Nodes;
 import belt.provider.Machine;
 import belt.provision.problem.ProvisionProblem;
@@ -21,7 +19,6 @@ import java.util.function.Supplier;
 /// Finds dead and frozen machines within seconds, whereas provisioning would wait for them to boot.
 final class SshCheck {
     private static final int MAX_PARALLEL = 64;
-    private static final int MAX_CONNECTIONS = 128;
 
     /// Among many broken machines some always hang, so every command would pay for a generous limit.
     private static final int MANY = 16;
@@ -95,18 +92,5 @@ final class SshCheck {
                                 SshProblem.NO_ANSWER,
                                 name + ": accepts SSH connections but does not run commands")
                         .withDetail("belt repair waits longer for a slow machine"));
-    }
-
-    /// A machine behind a jump host passes untested.
-    static List<Outcome<Machine>> run(List<Machine> machines) throws InterruptedException {
-        return machines.isEmpty()
-                ? List.of()
-                : new Fanout(MAX_CONNECTIONS)
-                        .run(
-                                machines.stream()
-                                        .map(each ->
-                                                new Fanout.Job<>(
-                                                        each.name(), () -> SshBanner.require(each)))
-                                        .toList());
     }
 }

@@ -52,7 +52,10 @@ public record UpRunner(
             deployStacks(plan, List.of());
         }
         List<UpStep> steps = plan.steps().stream().filter(step -> !needsStacks(step)).toList();
-        if (!steps.isEmpty()) {
+        if (steps.stream()
+                .allMatch(repairs::takesAll)) { // nothing that others must see or wait for
+            steps.forEach(step -> repairs.takeWorkers((UpStep.Repair) step));
+        } else {
             try (Progress shown = display.get()) {
                 recorder.run(
                         shown,

@@ -62,6 +62,12 @@ final class WorkerRepairs {
         this.out = out;
     }
 
+    /// Whether the step is a repair of only such workers as {@link #takeWorkers} takes.
+    boolean takesAll(UpStep step) {
+        return step instanceof UpStep.Repair(var broken)
+                && broken.stream().allMatch(skipped::maySkip);
+    }
+
     /// Takes over the workers of a repair, and returns the repair of the nodes that the plan depends on.
     UpStep.Repair takeWorkers(UpStep.Repair repair) {
         repair.names().stream().filter(skipped::maySkip).forEach(names::add);

@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /// The APIs of a cluster's machines, and which of them to ask: the nodes given with `--host`, else the active node,
@@ -160,7 +161,13 @@ public final class Apis implements Connections.Kept {
 
     public List<Reached> answering(List<Machine> machines, Patience patience)
             throws InterruptedException {
-        return pings.answering(machines, patience);
+        return pings.answering(machines, _ -> patience);
+    }
+
+    /// The same with {@link #promptPatience(boolean)}.
+    public List<Reached> answering(List<Machine> machines, Predicate<Machine> down)
+            throws InterruptedException {
+        return pings.answering(machines, machine -> promptPatience(down.test(machine)));
     }
 
     /// Looks for all managers among these machines without the help of a leader.
@@ -172,13 +179,20 @@ public final class Apis implements Connections.Kept {
     }
 
     /// As {@link #answering}, for machines that are probably broken: each gets only a few seconds.
-    public List<Reached> answeringPromptly(List<Machine> machines) throws InterruptedException {
-        return pings.answeringPromptly(machines);
+    public List<Reached> answeringPromptly(List<Machine> machines, Predicate<Machine> down)
+            throws InterruptedException {
+        return pings.answeringPromptly(machines, down);
     }
 
     /// For a trivial request that tests whether one of many nodes hangs.
     public Patience promptPatience() {
         return Patience.of(ApiWaits.CONNECT, promptTimeout());
+    }
+
+    /// @param down whether the node is down. It then gets a fifth of the time, because it may only be cut off from the managers
+    public Patience promptPatience(boolean down) {
+        Duration brief = promptTimeout().dividedBy(5);
+        return down ? Patience.of(brief, brief) : promptPatience();
     }
 
     public Duration promptTimeout() {

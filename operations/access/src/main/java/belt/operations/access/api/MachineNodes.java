@@ -145,7 +145,14 @@ public final class MachineNodes {
         return Optional.ofNullable(byMachine.get(name));
     }
 
-    /// The same, or the preferred node with this host name if there is no such machine.
+    /// Whether the machine has a node that the leader has marked as down.
+    public boolean isDown(Machine machine) {
+        return findOfMachine(machine.name())
+                .filter(node -> node.state() == NodeState.DOWN)
+                .isPresent();
+    }
+
+    /// The node of a machine, or the preferred node with this host name if there is no such machine.
     public Optional<NodeSummary> find(String name) {
         return machineNames.contains(name)
                 ? findOfMachine(name)

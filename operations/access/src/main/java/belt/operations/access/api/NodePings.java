@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /// Pings machines to find out which of them respond, and in which role. Holds no state of its own.
 final class NodePings {
@@ -92,17 +93,21 @@ final class NodePings {
         return answering(machines, clients::briefPatience, MAX_PARALLEL);
     }
 
-    List<Reached> answeringPromptly(List<Machine> machines) throws InterruptedException {
+    List<Reached> answeringPromptly(List<Machine> machines, Predicate<Machine> down)
+            throws InterruptedException {
         // Among many doubtful machines some always hang.
-        Patience prompt =
-                Patience.of(
-                        Duration.ofSeconds(1),
-                        Duration.ofSeconds(machines.size() > MAX_PARALLEL ? 1 : 3));
-        return answering(machines, prompt);
+        boolean many = machines.size() > MAX_PARALLEL;
+        return answering(
+                machines,
+                machine ->
+                        Patience.of(
+                                Duration.ofSeconds(1),
+                                Duration.ofSeconds(many || down.test(machine) ? 1 : 3)));
     }
 
-    List<Reached> answering(List<Machine> machines, Patience patience) throws InterruptedException {
-        return answering(machines, _ -> patience, ClusterClient.MAX_CONCURRENT_REQUESTS);
+    List<Reached> answering(List<Machine> machines, Function<Machine, Patience> patience)
+            throws InterruptedException {
+        return answering(machines, patience, ClusterClient.MAX_CONCURRENT_REQUESTS);
     }
 
     private List<Reached> answering(

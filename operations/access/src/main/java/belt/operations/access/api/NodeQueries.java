@@ -40,9 +40,6 @@ public final class NodeQueries {
 
     private static final int PARALLEL_BATCHES = 2;
 
-    /// A node that is down gets this fraction of the usual time. It is still asked, because it may only be cut off from the managers.
-    private static final int DOWN_TIMEOUT_DIVISOR = 5;
-
     private final Apis apis;
     private final List<Machine> machines;
     private final Reporter out;
@@ -133,9 +130,7 @@ public final class NodeQueries {
 
     /// If many machines time out, they or this computer are slow rather than broken, and they get the usual time.
     private void pingOthers() throws InterruptedException {
-        Duration brief = apis.promptTimeout().dividedBy(DOWN_TIMEOUT_DIVISOR);
-        ping(machine ->
-                down.contains(machine.name()) ? Patience.of(brief, brief) : apis.promptPatience());
+        ping(machine -> apis.promptPatience(down.contains(machine.name())));
         long late =
                 silent.values().stream()
                         .filter(each -> each.getCause() instanceof SocketTimeoutException)

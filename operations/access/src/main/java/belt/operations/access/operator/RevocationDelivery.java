@@ -28,7 +28,7 @@ public record RevocationDelivery(ClusterState cluster, Apis apis, int parallel) 
     boolean isIncomplete(ClusterClient manager) {
         Set<String> missed = read(MISSED);
         return !missed.isEmpty()
-                && withoutSession(manager).stream()
+                && withoutSession(manager, nodes(manager)).stream()
                         .anyMatch(machine -> missed.contains(machine.name()));
     }
 
@@ -41,15 +41,17 @@ public record RevocationDelivery(ClusterState cluster, Apis apis, int parallel) 
         if (!grown && missed.isEmpty()) {
             return Map.of();
         }
+        MachineNodes nodes = nodes(manager);
         List<Machine> machines =
-                withoutSession(manager).stream()
+                withoutSession(manager, nodes).stream()
                         .filter(machine -> grown || missed.contains(machine.name()))
                         .toList();
         write(MISSED, machines.stream().map(Machine::name).toList());
         write(RetiredKeys.REVOKED_OPERATORS, known);
 
+        // A machine that is missed now gets more time in the next attempt.
         Set<Machine> answering =
-                apis.answering(machines, apis.promptPatience()).stream()
+                apis.answering(machines, machine -> grown && nodes.isDown(machine)).stream()
                         .map(Apis.Reached::machine)
                         .collect(Collectors.toSet());
         var jobs =
@@ -88,8 +90,11 @@ public record RevocationDelivery(ClusterState cluster, Apis apis, int parallel) 
         }
     }
 
-    private List<Machine> withoutSession(ClusterClient manager) {
-        MachineNodes nodes = MachineNodes.of(cluster, manager.nodes().list());
+    private MachineNodes nodes(ClusterClient manager) {
+        return MachineNodes.of(cluster, manager.nodes().list());
+    }
+
+    private List<Machine> withoutSession(ClusterClient manager, MachineNodes nodes) {
         Set<String> disconnected = manager.sessions().missing();
         return Nodes.all(cluster).stream()
                 .filter(machine ->

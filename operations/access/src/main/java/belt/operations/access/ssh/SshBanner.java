@@ -1,18 +1,36 @@
 package belt.operations.access.ssh;
 
 import belt.core.BeltException;
+import belt.core.Fanout;
+import belt.core.Outcome;
 import belt.provider.Machine;
 import belt.provision.ssh.connect.SshProblem;
 import belt.provision.ssh.connect.SshTarget;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.util.List;
 
 /// Tests within seconds whether an SSH server responds. A login would wait much longer.
 public final class SshBanner {
     private static final int TIMEOUT_MILLIS = 2_000;
 
+    private static final int MAX_CONNECTIONS = 128;
+
     private SshBanner() {}
+
+    /// {@link #require} for many machines at once.
+    public static List<Outcome<Machine>> requireAll(List<Machine> machines)
+            throws InterruptedException {
+        return machines.isEmpty()
+                ? List.of()
+                : new Fanout(MAX_CONNECTIONS)
+                        .run(
+                                machines.stream()
+                                        .map(each ->
+                                                new Fanout.Job<>(each.name(), () -> require(each)))
+                                        .toList());
+    }
 
     /// A machine behind a jump host passes untested.
     ///

@@ -1,4 +1,4 @@
-package belt.cli.command.stack;
+package belt.operations.applications.deploy;
 
 import belt.client.Read;
 import belt.client.SharedFile;

@@ -18,6 +18,7 @@ import belt.operations.access.api.MachineNodes;
 import belt.operations.access.api.Polling;
 import belt.operations.access.mirror.MirroredFolder;
 import belt.operations.access.ssh.ClusterSsh;
+import belt.operations.access.ssh.SshBanner;
 import belt.operations.access.ssh.SshFanout;
 import belt.operations.workspace.cluster.RetiredKeys;
 import belt.operations.workspace.cluster.StagedKeys;
@@ -95,6 +96,25 @@ public final class KeyRollout {
         return cluster.inventory().machines().stream()
                 .filter(machine -> missed.isEmpty() || missed.get().contains(machine.name()))
                 .toList();
+    }
+
+    /// Gives up the workers that are down and whose SSH server is silent for a moment. A login would wait a minute for them, as it does when
+    /// the rotation is resumed.
+    void skipDeadWorkers(MachineNodes nodes) throws InterruptedException {
+        List<Machine> down =
+                cluster.inventory().machines().stream()
+                        .filter(each -> nodes.isDown(each) && !each.addresses().isEmpty())
+                        .filter(each -> !unreachable.containsKey(each.name()))
+                        .filter(each ->
+                                nodes.findOfMachine(each.name())
+                                        .filter(NodeSummary::manager)
+                                        .isEmpty())
+                        .toList();
+        for (Outcome<Machine> outcome : SshBanner.requireAll(down)) {
+            if (outcome instanceof Outcome.Failed<Machine>(var name, var problem)) {
+                unreachable.put(name, problem);
+            }
+        }
     }
 
     Map<String, BeltException> overSsh(List<Machine> machines, Work work)

@@ -77,6 +77,7 @@ public final class OperatorCaRotation {
         if (first) {
             String both = String.join("", keys.trustedRoots(next));
             MachineNodes nodes = rollout.nodes();
+            rollout.skipDeadWorkers(nodes);
             round(new AccessPolicy.Api(both, "", former), next, nodes);
             activate();
             rollout.awaitMirror(staged);

@@ -82,6 +82,9 @@ public final class SshKeyRotation {
                         rollout.remaining(staged),
                         rollout.nodes(),
                         rollout.policy());
+        if (first) {
+            rollout.skipDeadWorkers(run.nodes);
+        }
         run.addThroughLeader();
         Map<String, BeltException> failures =
                 rollout.overSsh(run.select(run::isDirect), run::addKey);
