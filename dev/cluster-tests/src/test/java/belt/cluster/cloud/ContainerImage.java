@@ -41,6 +41,13 @@ public record ContainerImage(List<byte[]> layers, Map<String, Object> config) {
                         "StopSignal", "SIGINT"));
     }
 
+    /// BusyBox, and this host's Python with Django and psycopg2.
+    public static ContainerImage django() throws IOException, InterruptedException {
+        return new ContainerImage(
+                List.of(busyboxLayer(), layer(script("django-files.sh"))),
+                Map.of("Cmd", List.of("python3")));
+    }
+
     public ContainerImage withLayer(byte[] layer) {
         var all = new ArrayList<>(layers);
         all.add(layer);

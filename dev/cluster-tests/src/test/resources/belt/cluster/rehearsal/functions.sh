@@ -50,3 +50,18 @@ remains() {
     } >objects
     echo "found: $(grep -F "$1" objects)"
 }
+
+# reached PROJECT HOST:PORT...: those to which the project's web container can connect
+reached() {
+    inside "$1" web python3 -c '
+import socket, sys
+for target in sys.argv[1:]:
+    try:
+        socket.create_connection(target.split(":"), 3)
+        print(target)
+    except OSError:
+        pass' "${@:2}" | xargs
+}
+
+# visit HOST/PATH [CURL-OPTION...]: the body and the status
+visit() { curl -s -m 20 --connect-to "::$(belt ip node1):" -w ' %{http_code}' "${@:2}" "http://$1"; }
