@@ -61,6 +61,11 @@ public record ProjectMount(
         return volume.contains(VOLUME_INFIX + "data-");
     }
 
+    /// Whether a volume replaces a bind, and has its files in {@link #CONTENT}.
+    public static boolean replacesBind(String volume) {
+        return volume.contains(VOLUME_INFIX) && !isNodePath(volume);
+    }
+
     /// Whether a claim stands for a directory of its node rather than for a volume.
     public static boolean isNodePath(String claim) {
         return claim.contains(VOLUME_INFIX + "host-");

@@ -193,20 +193,20 @@ record BackupTask(BackupHost host, TaskWork work) {
     private void fetch(Restic restic, List<RepositoryRequest.Fetch> fetches)
             throws IOException, InterruptedException {
         for (RepositoryRequest.Fetch fetch : fetches) {
-            String volume = fetch.snapshot().volume();
-            log("fetching snapshot " + fetch.snapshot().shortId() + " of " + volume);
+            String volume = fetch.volume();
+            log("fetching snapshot " + fetch.snapshot().shortId() + " of " + fetch.snapshot().volume());
             StagedCopy copy =
                     host.volumes().staging().stage(volume, fetch.identity(), fetch.labels());
             try {
                 new SnapshotDownload(restic)
-                        .into(fetch.snapshot(), Path.of(copy.directory()), copy.freeBytes());
+                        .into(fetch.snapshot(), volume, Path.of(copy.directory()), copy.freeBytes());
             } catch (IOException | InterruptedException e) {
                 host.volumes().staging().discard(volume, fetch.identity());
                 throw e;
             }
         }
         for (RepositoryRequest.Fetch fetch : fetches) {
-            host.volumes().staging().seal(fetch.snapshot().volume(), fetch.identity());
+            host.volumes().staging().seal(fetch.volume(), fetch.identity());
         }
     }
 }

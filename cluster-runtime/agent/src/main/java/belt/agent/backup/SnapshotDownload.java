@@ -21,8 +21,15 @@ record SnapshotDownload(Restic restic) {
     /// A concurrent prune can move data that restic was about to read.
     private static final int ATTEMPTS = 3;
 
-    /// @param directory empty; it is replaced, and its parent is used as scratch space
+    /// Restores a snapshot for its own volume.
     void into(VolumeSnapshot snapshot, Path directory, long freeBytes)
+            throws IOException, InterruptedException {
+        into(snapshot, snapshot.volume(), directory, freeBytes);
+    }
+
+    /// @param volume the one that gets the data. An ordinary volume gets only the files of a bind, and a single file under its name
+    /// @param directory empty; it is replaced, and its parent is used as scratch space
+    void into(VolumeSnapshot snapshot, String volume, Path directory, long freeBytes)
             throws IOException, InterruptedException {
         boolean sparse = restic.run("restore", "--help").out().contains("--sparse");
         long needed = neededBytes(snapshot, sparse) + RESERVE_BYTES;
@@ -53,8 +60,7 @@ record SnapshotDownload(Restic restic) {
             Programs.Result result = restic.run(restic.programs().scratch(), arguments);
             if (Files.notExists(directory)) {
                 throw new BackupFailure(
-                        "the staged copy of "
-                                + snapshot.volume()
+                        "the staged copy of " + volume
                                 + " was removed, or another move or restore replaced it");
             }
             if (result.succeeded()
@@ -64,24 +70,36 @@ record SnapshotDownload(Restic restic) {
                 break;
             }
         }
-        try (Stream<Path> entries = Files.list(target)) {
-            List<Path> roots = entries.filter(each -> !SqliteLogs.isDirectoryOfLogs(each)).toList();
-            boolean file =
-                    roots.size() == 1
-                            && ProjectMount.isNodePath(snapshot.volume())
-                            && Files.isRegularFile(roots.getFirst(), LinkOption.NOFOLLOW_LINKS);
-            if (file) {
-                Files.delete(directory);
-            } else if (roots.size() != 1
-                    || !Files.isDirectory(roots.getFirst(), LinkOption.NOFOLLOW_LINKS)) {
-                throw new BackupFailure(
-                        "snapshot " + snapshot.shortId() + " does not contain a volume");
-            }
-            new SqliteLogs(roots.getFirst()).apply();
-            Shipped.markRestored(snapshot.volume(), roots.getFirst());
-            Files.move(roots.getFirst(), directory, StandardCopyOption.ATOMIC_MOVE);
+        Path root = requireRoot(snapshot, target);
+        new SqliteLogs(root).apply();
+        Shipped.markRestored(volume, root);
+        if (ProjectMount.replacesBind(snapshot.volume()) && !ProjectMount.replacesBind(volume)) {
+            root = root.resolve(ProjectMount.CONTENT);
         }
-        Files.delete(target);
+        if (Files.isDirectory(root, LinkOption.NOFOLLOW_LINKS)) {
+            Files.move(root, directory, StandardCopyOption.ATOMIC_MOVE);
+        } else if (ProjectMount.isNodePath(volume)) {
+            Files.delete(directory);
+            Files.move(root, directory, StandardCopyOption.ATOMIC_MOVE);
+        } else {
+            Files.move(root, directory.resolve(root.getFileName()), StandardCopyOption.ATOMIC_MOVE);
+        }
+        restic.programs().run("rm", "-rf", target.toString()).require("clearing " + target);
+    }
+
+    /// The directory in a download, or the file that a path of a node may be.
+    private static Path requireRoot(VolumeSnapshot snapshot, Path download) throws IOException {
+        try (Stream<Path> entries = Files.list(download)) {
+            List<Path> roots = entries.filter(each -> !SqliteLogs.isDirectoryOfLogs(each)).toList();
+            if (roots.size() == 1
+                    && (Files.isDirectory(roots.getFirst(), LinkOption.NOFOLLOW_LINKS)
+                            || (ProjectMount.isNodePath(snapshot.volume())
+                                    && Files.isRegularFile(
+                                            roots.getFirst(), LinkOption.NOFOLLOW_LINKS)))) {
+                return roots.getFirst();
+            }
+        }
+        throw new BackupFailure("snapshot " + snapshot.shortId() + " does not contain a volume");
     }
 
     private long neededBytes(VolumeSnapshot snapshot, boolean sparse)

@@ -43,7 +43,8 @@ public final class HandoverOps {
         if (list().stream().anyMatch(each -> each.name().equals(request.id()))) {
             return;
         }
-        VolumeHandover handover = store.read(view -> begin(view, request));
+        ChangeAuthor author = ChangeAuthor.current().orElseGet(() -> new ChangeAuthor("", ""));
+        VolumeHandover handover = store.read(view -> begin(view, request, author));
         put(request.id(), 0, handover); // a conflict means that an earlier attempt has stored it
     }
 
@@ -72,14 +73,16 @@ public final class HandoverOps {
         }
     }
 
-    private static VolumeHandover begin(View view, HandoverRequest request) {
+    /// The first state of a handover. Its resource is named after the request's id.
+    ///
+    /// @throws BeltException.Conflict if another handover has one of the volumes
+    public static VolumeHandover begin(View view, HandoverRequest request, ChangeAuthor author) {
         request.parts().forEach(part -> requireUnreserved(view, part.volume()));
         Node target =
                 view.node(request.target())
                         .orElseThrow(() -> SwarmTexts.nodeNotFound(request.target().value()));
         String volume = request.parts().getFirst().volume();
         VolumeClaim first = view.claim(volume).orElseGet(() -> VolumeClaim.of(volume, target));
-        ChangeAuthor author = ChangeAuthor.current().orElseGet(() -> new ChangeAuthor("", ""));
         return VolumeHandover.of(
                 request,
                 first.node(),

@@ -135,8 +135,7 @@ record HandoverRun(
         }
         var sources = new ArrayList<SnapshotJobs.Source>();
         for (Part part : handover.parts()) {
-            VolumeSnapshot snapshot = part.snapshot();
-            if (snapshot != null) {
+            if (part.snapshot() != null) {
                 Optional<ServiceSpec> job =
                         view.serviceByName(part.job())
                                 .map(Service::spec)
@@ -144,7 +143,7 @@ record HandoverRun(
                 if (job.isEmpty()) {
                     return fail(Cause.DOWNLOAD, "the backup job " + part.job() + " was removed");
                 }
-                sources.add(new SnapshotJobs.Source(snapshot, job.get()));
+                sources.add(new SnapshotJobs.Source(part, job.get()));
             }
         }
         // The tasks keep writing without a leader, so that time counts here.

@@ -29,11 +29,9 @@ record RecoveryTerms(View view, VolumeHandover handover, PowerOff confirmation) 
 
     List<SnapshotJobs.Source> sources() {
         return findGroup().orElseThrow().members().stream()
-                .flatMap(member ->
-                        Stream.ofNullable(member.part().snapshot())
-                                .map(snapshot ->
-                                        new SnapshotJobs.Source(
-                                                snapshot, Objects.requireNonNull(member.job()))))
+                .filter(member -> member.part().snapshot() != null)
+                .map(member ->
+                        new SnapshotJobs.Source(member.part(), Objects.requireNonNull(member.job())))
                 .toList();
     }
 

@@ -1,5 +1,6 @@
 package belt.control.recovery;
 
+import java.util.Objects;
 import belt.control.ops.RepositoryRequests;
 import belt.control.volume.VolumeLocations;
 import belt.core.RandomId;
@@ -51,8 +52,12 @@ record SnapshotJobs(View view, VolumeHandover handover) {
         record Complete(Map<String, VolumeIdentity> copies) implements Status {}
     }
 
-    /// A snapshot, and the backup job that has the secrets of its repository.
-    record Source(VolumeSnapshot snapshot, ServiceSpec job) {}
+    /// A part with a snapshot, and the backup job that has the secrets of its repository.
+    record Source(VolumeHandover.Part part, ServiceSpec job) {
+        VolumeSnapshot snapshot() {
+            return Objects.requireNonNull(part.snapshot());
+        }
+    }
 
     static boolean canRunOn(Node node) {
         return node.description().features().contains(FEATURE);
@@ -124,7 +129,7 @@ record SnapshotJobs(View view, VolumeHandover handover) {
                     .orElseGet(Status.Running::new);
         }
         return sources.stream()
-                .map(source -> source.snapshot().volume())
+                .map(source -> source.part().volume())
                 .filter(volume -> !copies.containsKey(volume))
                 .findFirst()
                 .<Status>map(volume ->
@@ -157,7 +162,7 @@ record SnapshotJobs(View view, VolumeHandover handover) {
         var copies = new HashMap<String, VolumeIdentity>();
         view.find(RepositoryRequest.KIND, job.id().value()).stream()
                 .flatMap(request -> request.fetches().stream())
-                .forEach(fetch -> copies.put(fetch.snapshot().volume(), fetch.identity()));
+                .forEach(fetch -> copies.put(fetch.volume(), fetch.identity()));
         return copies;
     }
 
@@ -190,18 +195,27 @@ record SnapshotJobs(View view, VolumeHandover handover) {
     }
 
     private RepositoryRequest.Fetch fetchOf(Source source) {
-        var labels = new HashMap<>(source.job().labels());
-        labels.keySet().retainAll(Set.of(StackLabel.NAME));
-        return new RepositoryRequest.Fetch(source.snapshot(), identity(source.snapshot()), labels);
+        VolumeHandover.Part part = source.part();
+        String stack =
+                part.isCopy()
+                        ? part.stack()
+                        : source.job().labels().getOrDefault(StackLabel.NAME, "");
+        return new RepositoryRequest.Fetch(
+                source.snapshot(),
+                identity(source),
+                stack.isEmpty() ? Map.of() : Map.of(StackLabel.NAME, stack),
+                part.volume());
     }
 
     /// Newer than every known copy. A snapshot of another data set begins a new one, so that later backups expire the snapshots of neither.
-    private VolumeIdentity identity(VolumeSnapshot snapshot) {
-        VolumeIdentity fresh = VolumeLocations.newIdentity(view, snapshot.volume());
-        return view.claim(snapshot.volume())
+    private VolumeIdentity identity(Source source) {
+        String volume = source.part().volume();
+        String dataSet = source.snapshot().dataSet();
+        VolumeIdentity fresh = VolumeLocations.newIdentity(view, volume);
+        return view.claim(volume)
                 .map(VolumeClaim::identity)
                 .map(VolumeIdentity::id)
-                .filter(id -> snapshot.dataSet().isEmpty() || snapshot.dataSet().equals(id))
+                .filter(id -> !source.part().isCopy() && (dataSet.isEmpty() || dataSet.equals(id)))
                 .map(id -> new VolumeIdentity(id, fresh.copy(), fresh.generation()))
                 .orElse(fresh);
     }

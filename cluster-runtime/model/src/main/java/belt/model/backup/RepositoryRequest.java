@@ -34,8 +34,16 @@ public record RepositoryRequest(
 
     /// @param identity that of the staged copy
     /// @param labels for the engine's volume, if it has to be created
+    /// @param volume the one that gets the copy; if empty, that of the snapshot
     public record Fetch(
-            VolumeSnapshot snapshot, VolumeIdentity identity, Map<String, String> labels) {}
+            VolumeSnapshot snapshot,
+            VolumeIdentity identity,
+            Map<String, String> labels,
+            String volume) {
+        public Fetch {
+            volume = volume.isEmpty() ? snapshot.volume() : volume;
+        }
+    }
 
     /// Whether the service exists to carry out a request.
     public static boolean isJob(ServiceSpec spec) {

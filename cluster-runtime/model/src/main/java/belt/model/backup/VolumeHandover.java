@@ -1,5 +1,6 @@
 package belt.model.backup;
 
+import belt.model.ProjectMount;
 import belt.core.RandomId;
 import belt.core.Sha256;
 import belt.model.DiskOrder;
@@ -98,17 +99,29 @@ public record VolumeHandover(
     }
 
     /// @param replaced the claimed copy; null if the claim names none
-    /// @param snapshot null unless the new copy is restored from a backup
+    /// @param snapshot null unless the new copy is restored from a backup. It may be of another volume, which the handover leaves alone
     /// @param holder the node of the claim; null if there is no claim yet, and in a recovery
     /// @param job the name of the backup job whose repository has the snapshot; empty in a recovery
     /// @param retained the id of a retained copy on the target that becomes the new copy; otherwise empty
+    /// @param stack that of a volume that gets the snapshot of another one; empty for none
     public record Part(
             String volume,
             @Nullable VolumeIdentity replaced,
             @Nullable VolumeSnapshot snapshot,
             @Nullable NodeId holder,
             String job,
-            String retained) {
+            String retained,
+            String stack) {
+        public Part(
+                String volume,
+                @Nullable VolumeIdentity replaced,
+                @Nullable VolumeSnapshot snapshot,
+                @Nullable NodeId holder,
+                String job,
+                String retained) {
+            this(volume, replaced, snapshot, holder, job, retained, "");
+        }
+
         /// A part of a recovery.
         public Part(
                 String volume,
@@ -118,7 +131,26 @@ public record VolumeHandover(
         }
 
         public Part replacing(@Nullable VolumeIdentity other) {
-            return new Part(volume, other, snapshot, holder, job, retained);
+            return new Part(volume, other, snapshot, holder, job, retained, stack);
+        }
+
+        /// Whether it gets the snapshot of another volume.
+        public boolean isCopy() {
+            return snapshot != null && !snapshot.volume().equals(volume);
+        }
+
+        /// Why a volume cannot take the snapshots of another one. Two projects may claim the same path of a node, and only a volume that
+        /// replaces a bind has a record of the project's files.
+        public static Optional<String> findMismatch(String source, String target) {
+            if (ProjectMount.isNodePath(target)) {
+                return Optional.of(
+                        target + " is a path on a node, which takes only its own snapshots");
+            }
+            return ProjectMount.replacesBind(target) && !ProjectMount.replacesBind(source)
+                    ? Optional.of(
+                            "%s is a bind mount of a project, and %s is not"
+                                    .formatted(target, source))
+                    : Optional.empty();
         }
     }
 

@@ -1,5 +1,6 @@
 package belt.http.swarm.service;
 
+import java.util.Optional;
 import belt.core.ClaimLabel;
 import belt.core.codec.MalformedException;
 import belt.core.codec.RecordCodec;
@@ -51,20 +52,20 @@ public final class HandoversApi {
             ClientRole.of(exchange, leading.store())
                     .require(
                             ResourceAccess.Level.ADMIN,
-                            "using a copy on a node's disk, or replacing a path of a node,");
+                            "using a copy on a node's disk, or restoring a path of a node,");
         }
         leading.control().submitHandover(request);
         exchange.empty(204);
     }
 
-    /// Only admins may change a node's disk directly.
+    /// Only admins may read or change a node's disk directly.
     private static boolean needsAdmin(List<VolumeHandover.Part> parts, boolean attended) {
         return attended
                 || parts.stream()
                         .anyMatch(part ->
                                 !part.retained().isEmpty()
                                         || (part.snapshot() != null
-                                                && ProjectMount.isNodePath(part.volume())));
+                                                && ProjectMount.isNodePath(part.snapshot().volume())));
     }
 
     private static HandoverRequest decode(String payload) {
@@ -100,11 +101,24 @@ public final class HandoversApi {
             boolean hasCopy = request.copies().containsKey(volume);
             boolean retained = !part.retained().isEmpty();
             if (snapshot != null
-                    ? hasCopy || retained || !snapshot.volume().equals(volume)
+                    ? hasCopy || retained
                     : retained ? !hasCopy : hasCopy && !request.attended()) {
                 throw ApiError.badRequest(
                         "volume " + volume + " has contradictory sources for its new copy");
             }
+            if (snapshot != null && part.isCopy()) {
+                checkCopy(snapshot.volume(), volume, volumes);
+            }
+        }
+    }
+
+    private static void checkCopy(String source, String target, List<String> volumes) {
+        if (volumes.contains(source)) {
+            throw ApiError.badRequest("volume " + source + " is both a source and a target");
+        }
+        Optional<String> mismatch = VolumeHandover.Part.findMismatch(source, target);
+        if (mismatch.isPresent()) {
+            throw ApiError.badRequest(mismatch.get());
         }
     }
 
