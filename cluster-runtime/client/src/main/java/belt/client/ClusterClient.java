@@ -210,7 +210,11 @@ public final class ClusterClient implements AutoCloseable {
         return new DrainClient(api);
     }
 
-    public UpgradeClient upgrades() {
+    public ProjectPreviewClient projectPreviews() {
+ return new ProjectPreviewClient(api);
+ }
+
+ public UpgradeClient upgrades() {
         return new UpgradeClient(api);
     }
 

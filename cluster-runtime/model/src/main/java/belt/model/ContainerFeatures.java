@@ -1,5 +1,7 @@
 package belt.model;
 
+import belt.model.state.ProjectPreview;
+
 import belt.core.BeltException;
 import belt.model.deploy.request.DeploymentRequest;
 import belt.model.image.FileIndex;
@@ -39,7 +41,8 @@ public final class ContainerFeatures {
                         Stream.of(
                                 RunState.FEATURE,
                                 FileIndex.FEATURE,
-                                SecretReferences.FEATURE,
+ ProjectPreview.FEATURE,
+ SecretReferences.FEATURE,
                                 DeploymentRequest.FEATURE))
                 .toList();
     }

@@ -64,6 +64,7 @@ public final class ResourceTypes {
                     CompletedAdoption.KIND,
                     OperationRecord.KIND,
                     PortUse.KIND,
+ ProjectPreview.KIND,
                     ProxySettings.KIND,
                     RepositoryRequest.KIND,
                     RootSuccession.KIND,

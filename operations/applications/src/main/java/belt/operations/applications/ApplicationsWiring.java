@@ -1,5 +1,7 @@
 package belt.operations.applications;
 
+import belt.operations.applications.deploy.PreviewOperations;
+
 import belt.client.ClusterClient;
 import belt.core.Secret;
 import belt.model.ServiceSpec;
@@ -61,6 +63,10 @@ public final class ApplicationsWiring {
     public DeploymentOperations deploymentOperations() {
         return new DeploymentOperations(
                 access.apis(), access.polling(), convergence(), context.out());
+    }
+
+    public PreviewOperations previewOperations() {
+        return new PreviewOperations(access.apis(), access.polling(), convergence(), context.out());
     }
 
     public ClaimReassigner claimReassigner() {

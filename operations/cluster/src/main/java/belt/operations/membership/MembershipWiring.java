@@ -481,8 +481,9 @@ public final class MembershipWiring {
     public List<LeaderOperations> leaderOperations() {
         return List.of(
                 new ApplicationsWiring(context).deploymentOperations(),
-                new DataWiring(context).handoverOperations(),
-                new DrainOperations(access.apis(), drainer(), context.environment().clock()),
+                new ApplicationsWiring(context).previewOperations(),
+ new DataWiring(context).handoverOperations(),
+ new DrainOperations(access.apis(), drainer(), context.environment().clock()),
                 upgradeOperations());
     }
 

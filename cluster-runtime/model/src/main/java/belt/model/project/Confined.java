@@ -1,0 +1,14 @@
+package belt.model.project;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// A spec in the form that a preview allows.
+///
+/// @param spec null if nothing of it may run there
+/// @param dropped what it has lost, each as a noun phrase such as `the published port 80/tcp`; empty if it needed no change
+public record Confined<T>(@Nullable T spec, List<String> dropped) {
+    public Confined {
+        dropped = List.copyOf(dropped);
+    }
+}
