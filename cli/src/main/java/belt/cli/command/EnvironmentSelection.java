@@ -104,6 +104,11 @@ public final class EnvironmentSelection {
                 .filter(template -> !template.environments().isEmpty());
     }
 
+    /// One of the environments that the cluster file declares, whichever is selected.
+    public static Optional<FileInstance> findEnvironment(Call call, String name) {
+        return findDeclaring(call).filter(file -> file.environments().contains(name)).map(file -> file.instance(name));
+    }
+
     /// The environment that `--environment` names, or the only one on the cluster that `--context` names.
     ///
     /// @throws BeltException.InvalidInput if the file has environments and neither selects one, or has none and one is selected

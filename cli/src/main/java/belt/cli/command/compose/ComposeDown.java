@@ -1,5 +1,8 @@
 package belt.cli.command.compose;
 
+import belt.cli.command.stack.PreviewRemoval;
+import belt.model.state.ProjectPreview;
+
 import belt.cli.command.Call;
 import belt.cli.command.Command;
 import belt.cli.command.DeletedData;
@@ -76,7 +79,7 @@ final class ComposeDown implements Command {
                                 "belt compose down -v -y --accept-risk data-loss",
                                 "also delete the volumes, without prompting")
                         .note(
-                                "External volumes and the data in bind mounts are never deleted. Without -v, the releases and their secrets are kept for rollbacks.");
+                                "External volumes and the data in bind mounts are never deleted. Without -v, the releases and their secrets are kept for rollbacks. A preview is always removed with its data.");
         return project.addTo(spec);
     }
 
@@ -92,6 +95,11 @@ final class ComposeDown implements Command {
         }
         LiveStack live = LiveStack.of(manager);
         EnvironmentLabel.requireSelected(live, name, call.io().environment().environmentName());
+        Optional<ProjectPreview> preview = manager.projectPreviews().find(name);
+        if (preview.isPresent() && call.arguments().isEmpty()) {
+            var whole = new PreviewRemoval(call, preview.get());
+            return Execution.of(call, whole.planned()).namingCluster().showing(call.out()::applied).run(whole::execute);
+        }
         Optional<StackReleases> releases = manager.resources().find(StackReleases.KIND, name);
         RemovalScope scope = scope(call, live.of(name), releases.orElse(StackReleases.NONE));
         boolean orphans = call.has(removeOrphans) || project.removesOrphans(call);

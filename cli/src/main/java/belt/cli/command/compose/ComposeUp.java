@@ -1,5 +1,7 @@
 package belt.cli.command.compose;
 
+import belt.cli.command.Execution;
+
 import belt.cli.command.Call;
 import belt.cli.command.Command;
 import belt.cli.command.Exit;
@@ -39,7 +41,8 @@ final class ComposeUp implements Command {
                     .help("start existing services without applying changes to them");
     private final Foreground foreground = new Foreground();
     private final DeployOptions deploy = new DeployOptions(/* oneOff= */ false);
-    private final ProjectOptions project = new ProjectOptions();
+    private final PreviewOptions preview = new PreviewOptions();
+ private final ProjectOptions project = new ProjectOptions();
 
     @Override
     public Spec spec() {
@@ -60,16 +63,18 @@ final class ComposeUp implements Command {
                                 deploy.noBuild)
                         .example("belt compose up -d", "deploy the project in this directory")
                         .example("belt compose up -d --no-deps web", "deploy one service")
-                        .example("belt compose up --plan", "preview the changes")
+                        .example("belt compose up --plan", "show the changes")
+.example("belt compose up --rehearse", "try the release on a copy of the data")
                         .note(
                                 "Without -d or --wait, this command follows the logs. Pressing Ctrl-C leaves the services"
-                                        + " running. See belt help compose.");
-        return project.addTo(foreground.addTo(deploy.addTo(spec)));
+                                        + " running. See belt help compose and belt help previews.");
+        return project.addTo(foreground.addTo(preview.addTo(deploy.addTo(spec))));
     }
 
     @Override
     public int run(Call call) throws InterruptedException {
         project.requireUnambiguousCluster(call);
+ preview.check(call);
         if (call.has(noRecreate) && (call.has(recreate) || call.given(scale))) {
             throw new BeltException.InvalidInput(
                     CliProblem.BAD_ARGUMENTS,
@@ -79,10 +84,24 @@ final class ComposeUp implements Command {
                 call.get(waitTimeout) > 0
                         ? call.withTimeout(Duration.ofSeconds(call.get(waitTimeout)))
                         : call;
-        return DeployRun.replanning(call, () -> deploy(limited));
+        if (preview.rehearses(call)) {
+            return new RehearsalRun(limited, project, preview, () -> plan(limited)).run();
+        }
+        Execution.Work deployment = () -> DeployRun.replanning(call, () -> deploy(limited));
+        return preview.previews(call)
+                ? new PreviewRun(limited, project, preview, () -> plan(limited)).run(deployment)
+                : deployment.run();
     }
 
-    private int deploy(Call call) throws InterruptedException {
+    private boolean isDetached(Call call) {
+        return call.has(detach) || waits(call) || preview.rehearses(call) || call.out().structured();
+    }
+
+    private boolean waits(Call call) {
+        return call.has(wait) || (preview.previews(call) && !call.has(detach));
+    }
+
+    private UpPlan plan(Call call) throws InterruptedException {
         DeployOptions.Planned planned =
                 deploy.plan(
                         call,
@@ -95,9 +114,12 @@ final class ComposeUp implements Command {
                 call.arguments().isEmpty()
                         ? spec.services().keySet()
                         : ProjectOptions.scoped(spec, call.arguments());
+        if (!spec.services().keySet().containsAll(named)) {
+            throw new BeltException.InvalidInput(CliProblem.BAD_ARGUMENTS,
+                "a closed preview runs no scheduled jobs, so it cannot deploy " + String.join(", ", call.arguments()));
+        }
         Set<String> services = call.has(deploy.noDeps) ? named : spec.withDependencies(named);
-        boolean detached = call.has(detach) || call.has(wait) || call.out().structured();
-        foreground.check(call, detached, spec, services);
+        foreground.check(call, isDetached(call), spec, services);
         StackPlan plan =
                 call.has(noRecreate)
                         ? planned.project().selectWithoutChanges(services)
@@ -110,20 +132,19 @@ final class ComposeUp implements Command {
                                     + " has not been built from its current sources")
                     .withRemedy("belt compose build");
         }
+        return new UpPlan(planned.application(), named, services, plan);
+    }
+
+    private int deploy(Call call) throws InterruptedException {
+        UpPlan plan = plan(call);
         Instant start = call.io().clock().instant();
-        DeployRun deployment =
-                DeployRun.of(call, planned.application(), plan)
-                        .awaiting(
-                                services,
-                                call.has(wait)
-                                        ? DeploymentWait.Until.HEALTHY
-                                        : DeploymentWait.Until.STARTED);
+        DeployRun deployment = plan.deployment(call, waits(call) ? DeploymentWait.Until.HEALTHY : DeploymentWait.Until.STARTED);
         return deployment.run(() -> {
             deployment.finish();
-            if (!detached) {
-                return foreground.run(call, project, named, start);
+            if (!isDetached(call)) {
+                return foreground.run(call, project, plan.named(), start);
             }
-            call.out().next("belt compose ps");
+            call.out().next(project.findPreview().map(each -> "belt compose -p " + each.stack() + " ps").orElse("belt compose ps"));
             return Exit.DONE;
         });
     }

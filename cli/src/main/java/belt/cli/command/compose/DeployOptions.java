@@ -1,5 +1,13 @@
 package belt.cli.command.compose;
 
+import java.util.HashSet;
+import belt.operations.applications.stack.image.KnownImages;
+import java.util.Optional;
+import belt.model.state.PreviewRequest;
+import belt.operations.applications.stack.planner.PreviewStack;
+import belt.model.state.ProjectPreview;
+import belt.operations.applications.compose.StoredNames;
+
 import belt.cli.command.Call;
 import belt.cli.command.Globals;
 import belt.cli.command.Opt;
@@ -57,6 +65,8 @@ final class DeployOptions {
                     .help("send your registry credentials even for public images");
 
     private final boolean oneOff;
+ private final PreviewLogin login = new PreviewLogin();
+ private boolean hasHeading;
 
     /// @param oneOff whether the command is `compose run`
     DeployOptions(boolean oneOff) {
@@ -84,21 +94,26 @@ final class DeployOptions {
             boolean recreate,
             Consumer<Compose> overrides)
             throws InterruptedException {
-        Application application;
+        Reading.Reader<Application> reader =
+                stored -> read(call, project, project.readStrictly(call, targets, stored), overrides);
+        Application application = null;
         ClusterClient manager;
         try (var connection = new EarlyConnection(call, project)) {
-            application =
-                    Reading.of(
-                            stored ->
-                                    read(
-                                            call,
-                                            project,
-                                            project.readStrictly(call, targets, stored),
-                                            overrides),
-                            () -> Reading.storedNames(connection.await(), project.name(call)));
-            application.compose().notices().forEach(call.out()::warnOnce);
-            PlanHeading.show(call, application.compose(), application.spec().services().values());
+            if (project.findPreview().isEmpty()) {
+                application = Reading.of(reader, () -> Reading.storedNames(connection.await(), project.name(call)));
+                application.compose().notices().forEach(call.out()::warnOnce);
+            }
             manager = connection.await();
+        }
+        Optional<ProjectPreview> opened = manager.projectPreviews().find(project.name(call));
+        if (application == null || opened.isPresent()) {
+            PreviewRequest preview = project.findPreview().orElseGet(() -> opened.orElseThrow().request());
+            project.usePreview(call, preview);
+            application = readPreview(call, manager, preview, reader);
+        }
+        if (!hasHeading) {
+            PlanHeading.show(call, application.compose(), application.spec().services().values());
+            hasHeading = true;
         }
         Compose compose = application.compose();
         if (call.has(build)) {
@@ -131,10 +146,11 @@ final class DeployOptions {
                         ? ProjectOptions.scoped(
                                 spec, targets.isEmpty() ? compose.services() : targets)
                         : Set.of();
-        ProjectPlan plan =
-                application
-                        .withPulls(pulls(call, spec, targets))
-                        .plan(manager, live, options, recreated);
+        Application pulling = application.withPulls(pulls(call, spec, targets));
+        ProjectPlan plan = project.findPreview().filter(PreviewRequest::release)
+                .map(rehearsal -> pulling.withSpec(KnownImages.asIn(rehearsal.source(), manager, pulling.spec(), live)))
+                .orElse(pulling)
+                .plan(manager, live, options, recreated);
         if (!plan.orphans().isEmpty() && !call.has(removeOrphans)) {
             call.out()
                     .warn(
@@ -145,7 +161,25 @@ final class DeployOptions {
                                                     .toList())
                                     + "; --remove-orphans removes them");
         }
+        if (opened.isPresent() && !call.planning()) {
+            login.show(call, spec.name());
+        }
         return new Planned(application, plan);
+    }
+
+    /// Only a closed preview has the stored secrets of its source.
+    private Application readPreview(Call call, ClusterClient manager, PreviewRequest preview, Reading.Reader<Application> reader)
+            throws InterruptedException {
+        Set<String> ofSource = Reading.storedNames(manager, preview.source());
+        var stored = new HashSet<>(Reading.storedNames(manager, preview.stack()));
+        if (preview.closed()) {
+            stored.addAll(ofSource);
+        }
+        Application read = reader.read(StoredNames.assuming(stored, ofSource));
+        read.compose().notices().forEach(call.out()::warnOnce);
+        var stack = new PreviewStack(preview, read.spec(), login.choose(call, preview, read.spec(), LiveStack.of(manager)));
+        stack.requireSecrets(stored);
+        return read.inPreview(stack);
     }
 
     private Application read(

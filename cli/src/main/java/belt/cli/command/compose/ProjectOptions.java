@@ -1,5 +1,7 @@
 package belt.cli.command.compose;
 
+import belt.model.state.PreviewRequest;
+
 import belt.cli.command.Call;
 import belt.cli.command.Opt;
 import belt.cli.command.Spec;
@@ -44,6 +46,8 @@ public final class ProjectOptions {
     /// Kept, because standard input can be read only once.
     private @Nullable ProjectReader reader;
 
+ private @Nullable PreviewRequest preview;
+
     public ProjectOptions() {
         this("-f, --file", "-p, --project-name");
     }
@@ -75,6 +79,21 @@ public final class ProjectOptions {
                 .variable(ProjectReader.NAME_VARIABLE)
                 .map(ProjectReader::requireName)
                 .orElseGet(() -> reader(call).name());
+    }
+
+    /// From now on, these options select a preview of the project in the same files.
+    void usePreview(Call call, PreviewRequest request) {
+        reader = reader(call).forPreview(request);
+        preview = request;
+    }
+
+    Optional<PreviewRequest> findPreview() {
+        return Optional.ofNullable(preview);
+    }
+
+    /// That of the project's files, or else the working directory.
+    Path directory(Call call) {
+        return ComposeFiles.find(request(call), environment(call)).map(ComposeFiles::directory).orElse(call.io().directory());
     }
 
     /// Whether the project is identified by its name alone, whatever files there may be.
@@ -150,10 +169,7 @@ public final class ProjectOptions {
     public void requireUnambiguousCluster(Call call) {
         ProjectCluster.requireUnambiguous(
                 call,
-                () ->
-                        ComposeFiles.find(request(call), environment(call))
-                                .map(ComposeFiles::directory)
-                                .orElse(call.io().directory()));
+                () -> directory(call));
     }
 
     DeployedProject deployed(Call call) {
@@ -208,8 +224,7 @@ public final class ProjectOptions {
     Environment environment(Call call) {
         Environment own = call.io().environment();
         Environment named =
-                call.find(name)
-                        .map(value -> own.with(ProjectReader.NAME_VARIABLE, value))
+                findPreview().map(PreviewRequest::stack).or(() -> call.find(name)).map(value -> own.with(ProjectReader.NAME_VARIABLE, value))
                         .orElse(own);
         return call.get(profiles).isEmpty()
                 ? named

@@ -187,7 +187,7 @@ public final class DeployRun {
     /// Waits for the services that {@link #awaiting} has named.
     ///
     /// @return their specs
-    List<ServiceSpec> awaitServices() throws InterruptedException {
+    public List<ServiceSpec> awaitServices() throws InterruptedException {
         if (submission == null) {
             return await(call, plan, services, until);
         }

@@ -1,5 +1,7 @@
 package belt.cli.command.stack;
 
+import belt.model.state.ProjectPreview;
+
 import belt.client.Read;
 import belt.client.SharedFile;
 import belt.model.state.ImageTags;
@@ -25,7 +27,8 @@ public final class PlanningReads {
                 Read.LEADER_FEATURES,
                 Read.RESERVED_PORTS,
                 Read.resources(ImageTags.KIND, ImageTags.NAME),
-                Read.resources(OpenAdoption.KIND, stack),
+                Read.resources(ProjectPreview.KIND, ""),
+Read.resources(OpenAdoption.KIND, stack),
                 Read.resources(StoredSecret.KIND, StoredSecret.prefix(stack)),
                 Read.resources(StackReleases.KIND, stack));
     }

@@ -37,10 +37,15 @@ final class StackRm implements Command {
         LiveStack live = LiveStack.of(client);
         Optional<String> environment = call.find(Globals.ENVIRONMENT);
         List<StackPlan> plans = new ArrayList<>();
+        List<PreviewRemoval> previews =
+                client.projectPreviews().list().stream().filter(each -> call.arguments().contains(each.stack())).map(each -> new PreviewRemoval(call, each)).toList();
         for (String name : call.arguments()) {
             // With --context alone, the operator has named both the cluster and the stack.
             if (environment.isPresent() || call.find(Globals.CONTEXT).isEmpty()) {
                 EnvironmentLabel.requireSelected(live, name, environment.orElse(""));
+            }
+            if (previews.stream().anyMatch(each -> each.preview().stack().equals(name))) {
+                continue;
             }
             LiveStack own = live.of(name);
             if (own.isEmpty() && client.resources().find(StackReleases.KIND, name).isEmpty()) {
@@ -51,7 +56,8 @@ final class StackRm implements Command {
         RemovalRun run = RemovalRun.check(call, plans);
         var changes =
                 new ArrayList<>(plans.stream().flatMap(plan -> plan.planned().stream()).toList());
-        changes.addAll(run.ports().plan());
+        previews.forEach(each -> changes.add(each.planned()));
+ changes.addAll(run.ports().plan());
         return Execution.of(call, changes)
                 .namingCluster()
                 .showing(call.out()::announce)
@@ -61,6 +67,11 @@ final class StackRm implements Command {
                         run.execute(plan);
                         call.out()
                                 .result(Result.of("stack", plan.stack(), "removed"), plan.stack());
+                    }
+                    for (PreviewRemoval each : previews) {
+                        each.execute();
+                        String name = each.preview().stack();
+                        call.out().result(Result.of("stack", name, "removed"), name);
                     }
                 });
     }

@@ -1,5 +1,7 @@
 package belt.operations.applications.bind;
 
+import java.util.stream.Collectors;
+
 import belt.client.ClusterClient;
 import belt.client.ServiceSummary;
 import belt.client.TaskSamples;
@@ -100,6 +102,11 @@ public record BindState(
                             || digests.contains(image.substring(image.indexOf('@') + 1));
                 },
                 new ManagerVersions(manager));
+    }
+
+    /// Without the other volumes.
+    public BindState only(Predicate<String> volume) {
+        return new BindState(services, volumes.stream().filter(volume).collect(Collectors.toCollection(TreeSet::new)), populated, nodePaths, statuses, hasImage, stored);
     }
 
     private static boolean isRejected(TaskSamples samples, ServiceSummary service) {

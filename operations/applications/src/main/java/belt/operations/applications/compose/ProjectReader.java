@@ -1,5 +1,11 @@
 package belt.operations.applications.compose;
 
+import java.util.HashMap;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+import belt.operations.applications.stack.PreviewNames;
+import belt.model.state.PreviewRequest;
+
 import belt.core.BeltException;
 import belt.core.Nearest;
 import belt.core.yaml.YamlNode;
@@ -16,16 +22,28 @@ import java.util.stream.Stream;
 public final class ProjectReader {
     public static final String NAME_VARIABLE = "COMPOSE_PROJECT_NAME";
 
+    /// In a preview, what precedes the host names of its routes.
+    private static final String PREFIX_VARIABLE = "BELT_PREVIEW_PREFIX";
+
     private final ComposeFiles files;
     private final Environment environment;
     private final ComposeReader reader;
+    private final @Nullable PreviewRequest preview;
 
     public ProjectReader(ComposeFiles files, Environment environment) {
+        this(files, environment, new ComposeReader(files.files(), files.envFiles(), environment.directory(), environment), null);
+    }
+
+    private ProjectReader(ComposeFiles files, Environment environment, ComposeReader reader, @Nullable PreviewRequest preview) {
         this.files = files;
         this.environment = environment;
-        this.reader =
-                new ComposeReader(
-                        files.files(), files.envFiles(), environment.directory(), environment);
+        this.reader = reader;
+        this.preview = preview;
+    }
+
+    /// Reads the same files under the name of a preview.
+    public ProjectReader forPreview(PreviewRequest request) {
+        return new ProjectReader(files, environment.with(NAME_VARIABLE, request.stack()), reader, request);
     }
 
     /// The project's name. Needs no other part of the files to be valid.
@@ -94,8 +112,9 @@ public final class ProjectReader {
         String name = name();
         var findings = Findings.of(stored);
         Variables variables =
-                ComposeFiles.variables(
-                        environment.with(NAME_VARIABLE, name), findings, files.envFiles());
+                Variables.of(Dialect.COMPOSE, findings, environment.with(NAME_VARIABLE, name))
+ .orElse(variable -> Optional.ofNullable(preview).filter(_ -> variable.equals(PREFIX_VARIABLE)).map(PreviewNames::hostPrefix))
+ .withFiles(files.envFiles());
         Compose compose =
                 reader.read(
                         new Project(Dialect.COMPOSE, files.directory(), variables, findings),
@@ -104,7 +123,14 @@ public final class ProjectReader {
                         strict);
         compose.content().put(name, "name");
         targets.forEach(target -> requireService(name, compose.services(), target));
-        return compose;
+        return preview == null ? compose : withImageNamesOf(preview.source(), compose);
+    }
+
+    /// The files may refer to a built image as `PROJECT-SERVICE`.
+    private static Compose withImageNamesOf(String project, Compose compose) {
+        var builds = new HashMap<>(compose.builds());
+        builds.replaceAll((service, build) -> build.alsoNamed((project + "-" + service).toLowerCase(Locale.ROOT)));
+        return compose.withBuilds(builds);
     }
 
     /// @throws BeltException.NotFound naming the nearest service

@@ -16,18 +16,20 @@ import java.util.stream.Stream;
 public final class StoredNames {
     private final Set<String> stored;
     private final boolean known;
+ private final Set<String> assumable;
     private final Set<String> asked = ConcurrentHashMap.newKeySet();
     private final Set<String> assumed = ConcurrentHashMap.newKeySet();
     private final Set<String> overridden = new ConcurrentSkipListSet<>();
     private final Set<String> misplaced = ConcurrentHashMap.newKeySet();
 
-    private StoredNames(Set<String> stored, boolean known) {
-        this.stored = Set.copyOf(stored);
+    private StoredNames(Set<String> stored, boolean known, Set<String> assumable) {
+ this.assumable = Set.copyOf(assumable);
+ this.stored = Set.copyOf(stored);
         this.known = known;
     }
 
     public static StoredNames of(Set<String> names) {
-        return new StoredNames(names, true);
+        return new StoredNames(names, true, Set.of());
     }
 
     public static StoredNames none() {
@@ -36,7 +38,14 @@ public final class StoredNames {
 
     /// For a cluster that may have more. Variables that are required and have no value count as stored too.
     public static StoredNames atLeast(Set<String> names) {
-        return new StoredNames(names, false);
+        return new StoredNames(names, false, Set.of());
+    }
+
+    /// For a preview that lacks the secrets of its source, and may not need them all.
+    ///
+    /// @param assumable count as stored if they are required and have no value
+    public static StoredNames assuming(Set<String> names, Set<String> assumable) {
+        return new StoredNames(names, true, assumable);
     }
 
     /// @param local the value that the operator has
@@ -62,7 +71,7 @@ public final class StoredNames {
     ///
     /// @return whether it counts as stored from now on
     boolean assume(String name) {
-        if (!known && SecretReferences.isStorable(name)) {
+        if ((!known && SecretReferences.isStorable(name)) || assumable.contains(name)) {
             assumed.add(name);
         }
         return assumed.contains(name);

@@ -1,5 +1,7 @@
 package belt.operations.applications.deploy;
 
+import belt.operations.applications.stack.planner.PreviewStack;
+
 import belt.client.ClusterClient;
 import belt.client.ServiceSummary;
 import belt.core.BeltException;
@@ -147,6 +149,11 @@ public final class Application {
 
     public Application withSpec(StackSpec other) {
         return new Application(out, compose, other, logins, planner, restarts, environment);
+    }
+
+    /// @param preview made from this application's spec
+    public Application inPreview(PreviewStack preview) {
+        return new Application(out, compose, preview.spec(), logins, planner.previewing(preview), restarts, environment);
     }
 
     public Application withRestarts(Restarts when) {

@@ -84,6 +84,11 @@ public record BuildDefinition(
                 deployed);
     }
 
+    public BuildDefinition alsoNamed(String image) {
+        return new BuildDefinition(place, context, dockerfile, inline, options, platforms, contexts, secrets, extraHosts,
+            Stream.concat(names.stream(), Stream.of(image)).toList(), deployed);
+    }
+
     /// The Dockerfile, if it exists. Docker also accepts the default name in lower case.
     Optional<Path> findDockerfile() {
         return Stream.of(

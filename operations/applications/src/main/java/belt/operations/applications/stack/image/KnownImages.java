@@ -1,5 +1,8 @@
 package belt.operations.applications.stack.image;
 
+import belt.operations.applications.stack.PullPolicy;
+import belt.model.ServiceName;
+
 import belt.client.ClusterClient;
 import belt.client.ServiceSummary;
 import belt.core.StackLabel;
@@ -32,6 +35,19 @@ public record KnownImages(ImageTags tags, List<ServiceSpec> own, List<ServiceSpe
                         : ImageTags.NONE,
                 own,
                 live.services().stream().map(ServiceSummary::spec).toList());
+    }
+
+    /// A stack with the registry images that a deployment of the same files would give another project.
+    public static StackSpec asIn(String project, ClusterClient manager, StackSpec stack, LiveStack live) {
+        KnownImages known = read(manager, stack, live.of(project).services().stream().map(ServiceSummary::spec).toList(), live);
+        return stack.mapServices(spec -> {
+            PullPolicy policy = stack.source().pull(spec.name());
+            if (!isRemembered(spec) || (policy != PullPolicy.Fixed.MISSING && policy != PullPolicy.Fixed.NEVER)) {
+                return spec;
+            }
+            String name = ServiceName.of(project, ServiceName.key(stack.name(), spec));
+            return known.resolve(spec.withName(name).withLabel(StackLabel.NAME, project)).map(other -> withImageOf(other, spec)).orElse(spec);
+        });
     }
 
     /// Whether the service's file names a registry tag whose meaning the cluster remembers.

@@ -125,7 +125,8 @@ public final class FileVersions {
         return file.labels().containsKey(LABEL) ? VersionedNames.suffix(file.name()) : 1;
     }
 
-    private static ServiceSpec renamed(ServiceSpec service, FileSpec file, String version) {
+    /// The service with another name for a secret or config that it uses.
+ public static ServiceSpec renamed(ServiceSpec service, FileSpec file, String version) {
         List<FileReference> references =
                 references(service, file.kind())
                         .map(each ->

@@ -1,5 +1,8 @@
 package belt.operations.applications.stack.planner;
 
+import org.jspecify.annotations.Nullable;
+import belt.model.state.ProjectPreview;
+
 import belt.client.ClusterClient;
 import belt.client.ServiceSummary;
 import belt.core.BeltException;
@@ -57,17 +60,19 @@ public final class StackPlanner {
     private final Images images;
     private final ProjectContext project;
     private final AdoptedBinds adopted;
+ private final @Nullable PreviewStack preview;
 
     public StackPlanner(Reporter out, Images images) {
         this(out, images, ProjectContext.NONE);
     }
 
     public StackPlanner(Reporter out, Images images, ProjectContext project) {
-        this(out, images, project, AdoptedBinds.NONE);
+        this(out, images, project, AdoptedBinds.NONE, null);
     }
 
     private StackPlanner(
-            Reporter out, Images images, ProjectContext project, AdoptedBinds adopted) {
+            Reporter out, Images images, ProjectContext project, AdoptedBinds adopted, @Nullable PreviewStack preview) {
+ this.preview = preview;
         this.adopted = adopted;
         this.project = project;
         this.out = out;
@@ -75,7 +80,11 @@ public final class StackPlanner {
     }
 
     public StackPlanner adopting(AdoptedBinds binds) {
-        return new StackPlanner(out, images, project, binds);
+        return new StackPlanner(out, images, project, binds, preview);
+    }
+
+    public StackPlanner previewing(PreviewStack other) {
+        return new StackPlanner(out, images, project, adopted, other);
     }
 
     /// @throws BeltException if the cluster would refuse a step
@@ -88,13 +97,26 @@ public final class StackPlanner {
                 StackBinds.of(
                         PortExposure.resolve(stack, all, out),
                         adopted.addTo(
-                                BindState.read(manager, all.services(), stack.source().binds()),
+                                bindState(manager, stack, all),
                                 stack.name()),
                         out);
-        return binds.addTo(
-                planObjects(
-                        manager, AnonymousVolumes.assumeDeployed(binds.stack(), all), all, options),
-                manager);
+        StackSpec mounted = preview == null ? binds.stack() : preview.confine(binds.stack());
+        StackPlan plan = binds.addTo(planObjects(manager, AnonymousVolumes.assumeDeployed(mounted, all), all, options), manager);
+        return preview == null ? plan : preview.addTo(plan);
+    }
+
+    /// A preview comes from the directory of its source, but neither is the other under a new name.
+    private BindState bindState(ClusterClient manager, StackSpec stack, LiveStack live) {
+        BindState state = BindState.read(manager, live.services(), stack.source().binds());
+        Predicate<String> own = volume -> volume.startsWith(stack.name() + "_");
+        if (preview != null) {
+            return state.only(own);
+        }
+        if (state.volumes().stream().allMatch(own)) {
+            return state;
+        }
+        List<ProjectPreview> previews = manager.projectPreviews().list();
+        return state.only(own.or(volume -> previews.stream().noneMatch(each -> volume.startsWith(each.stack() + "_"))));
     }
 
     private StackPlan planObjects(

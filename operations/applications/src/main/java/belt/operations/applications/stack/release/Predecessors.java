@@ -1,5 +1,7 @@
 package belt.operations.applications.stack.release;
 
+import belt.model.state.ProjectPreview;
+
 import belt.client.ClusterClient;
 import belt.client.ServiceSummary;
 import belt.model.DataChange;
@@ -144,9 +146,13 @@ public final class Predecessors {
     /// The services of the most recent project that this new one appears to continue, by their new names.
     private Map<String, ServiceSpec> findInFormerProject(
             ClusterClient manager, ReleaseStep.RecordRelease step) {
+        List<String> previews = manager.projectPreviews().list().stream().map(ProjectPreview::stack).toList();
+        if (previews.contains(step.stack().name())) {
+            return Map.of();
+        }
         List<ServiceSummary> services = manager.services().list();
         for (TypedResource<StackReleases> other :
-                manager.resources().list(StackReleases.KIND).stream()
+                manager.resources().list(StackReleases.KIND).stream().filter(each -> !previews.contains(each.name()))
                         .sorted(
                                 Comparator.comparingLong(each ->
                                         each.value().isExpired() ? 0 : -each.meta().version()))
