@@ -1,0 +1,4 @@
+@NullMarked
+package belt.operations.applications.stack.planner;
+
+import org.jspecify.annotations.NullMarked;
