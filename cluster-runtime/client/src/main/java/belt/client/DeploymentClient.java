@@ -1,5 +1,9 @@
 package belt.client;
 
+import belt.model.state.DataSnapshot;
+import belt.model.TypedResource;
+import java.util.Comparator;
+import java.util.List;
 import belt.core.BeltException;
 import belt.core.ByteSize;
 import belt.core.codec.RecordCodec;
@@ -69,6 +73,15 @@ public final class DeploymentClient {
 
     public void cancel(String id) {
         api.post(PATH + "/" + ApiRequests.word(id) + "/cancel");
+    }
+
+    /// The snapshots that the deployments of a stack have taken, the oldest first. Each has its deployment's ID as its name.
+    public List<TypedResource<DataSnapshot>> snapshots(String stack) {
+        return new ResourceClient(api)
+                .list(DataSnapshot.KIND).stream()
+                        .filter(each -> each.value().stack().equals(stack))
+                        .sorted(Comparator.comparingLong(each -> each.value().order()))
+                        .toList();
     }
 
     public void await(WaitRequest request, Consumer<Report> reports) {

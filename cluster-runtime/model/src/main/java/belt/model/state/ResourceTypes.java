@@ -38,6 +38,7 @@ public final class ResourceTypes {
                     AutoscalerCredentials.KIND,
                     BackupStatus.KIND,
                     ClusterRestore.KIND,
+                    DataSnapshot.KIND,
                     DeploymentPart.KIND,
                     DeploymentState.KIND,
                     DnsSettings.KIND,
