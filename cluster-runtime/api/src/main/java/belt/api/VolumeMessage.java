@@ -1,5 +1,6 @@
 package belt.api;
 
+import belt.model.SnapshotCopy;
 import belt.model.DiskOrder;
 import belt.model.NodeVolumes;
 import belt.model.TaskId;
@@ -34,12 +35,14 @@ public sealed interface VolumeMessage extends Message {
     /// @param claims those that name this node or one of its volumes
     /// @param conflicts by volume: why no task may start until the operator has chosen a copy
     /// @param orders those for this node that have no stored result
-    record VolumeClaims(
+/// @param snapshots null from a leader of an older version
+record VolumeClaims(
             long number,
             boolean stored,
             List<VolumeClaim> claims,
             Map<String, String> conflicts,
-            List<DiskOrder> orders)
+            List<DiskOrder> orders,
+SnapshotCopy.@Nullable Wanted snapshots)
             implements VolumeMessage {
         public VolumeClaims {
             claims = List.copyOf(claims);

@@ -1,5 +1,9 @@
 package belt.client;
 
+import java.util.Collection;
+import java.util.stream.Collectors;
+import belt.model.SnapshotCost;
+
 import belt.model.state.DataSnapshot;
 import belt.model.TypedResource;
 import java.util.Comparator;
@@ -84,7 +88,13 @@ public final class DeploymentClient {
                         .toList();
     }
 
-    public void await(WaitRequest request, Consumer<Report> reports) {
+    /// What snapshots of claimed volumes would take. Omits the volumes whose nodes do not answer.
+public List<SnapshotCost> snapshotCosts(Collection<String> volumes) {
+return api.getList("/belt/v1/snapshot-costs?" + volumes.stream().map(each -> "volume=" + ApiRequests.word(each)).collect(Collectors.joining("&")))
+.stream().map(each -> api.payload(SnapshotCost.class, each)).toList();
+}
+
+public void await(WaitRequest request, Consumer<Report> reports) {
         read(
                 "/belt/v1/waits?request="
                         + Base64.getUrlEncoder()

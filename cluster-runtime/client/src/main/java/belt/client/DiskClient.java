@@ -28,7 +28,7 @@ public final class DiskClient {
         return api.find("/belt/v1/volumes").map(VolumeDocuments::volumes);
     }
 
-    /// Without their labels. None if the node's version does not manage copies.
+    /// Without their labels, and of a snapshot only the source. None if the node's version does not manage copies.
     public List<InactiveCopy> copies() {
         return api.find("/belt/v1/volume-copies").stream()
                 .flatMap(reply -> reply.objects("Copies").stream())
@@ -70,6 +70,7 @@ public final class DiskClient {
     }
 
     static InactiveCopy copy(JsonObject json) {
+VolumeIdentity source = VolumeDocuments.identity(json.object("Snapshot"));
         return new InactiveCopy(
                 json.text("ID"),
                 new CopyMetadata(
@@ -79,7 +80,8 @@ public final class DiskClient {
                         Instant.parse(json.text("CreatedAt")),
                         VolumeDocuments.identity(json.object("Former")),
                         VolumeDocuments.identity(json.object("Staged")),
-                        Duration.ofSeconds(json.number("AgeSeconds"))),
+                        Duration.ofSeconds(json.number("AgeSeconds")),
+source == null ? null : new CopyMetadata.Snapshot(source, "", Duration.ZERO, 0)),
                 json.text("Directory"),
                 json.number("Size"));
     }

@@ -8,15 +8,16 @@ import org.jspecify.annotations.Nullable;
 /// The data that a node has on its own disk, as the node last reported it.
 ///
 /// @param volumes sorted by name
-/// @param retained the names of the volumes of which the node keeps a copy that a move or restore
-/// has replaced, sorted
+/// @param retained the names of the volumes of which the node keeps a complete copy, sorted
 /// @param paths other data that containers have written: writable bind mounts, and anonymous volumes that belong to no task; sorted
 /// @param writers only in the answer to a survey. They change with every task, so they are not stored
+/// @param snapshots the complete copies that deployments have ordered, sorted by id
 public record NodeVolumes(
         List<LocalVolume> volumes,
         List<String> retained,
         List<String> paths,
-        @Nullable VolumeWriters writers) {
+        @Nullable VolumeWriters writers,
+List<SnapshotCopy> snapshots) {
     /// Stored under the node's id.
     public static final ResourceType<NodeVolumes> KIND =
             new ResourceType<>("node-volumes", NodeVolumes.class, ResourceAccess.INTERNAL);
@@ -27,7 +28,12 @@ public record NodeVolumes(
         volumes = List.copyOf(volumes);
         retained = List.copyOf(retained);
         paths = List.copyOf(paths);
-    }
+snapshots = List.copyOf(snapshots);
+}
+
+public NodeVolumes(List<LocalVolume> volumes, List<String> retained, List<String> paths, @Nullable VolumeWriters writers) {
+this(volumes, retained, paths, writers, List.of());
+}
 
     public NodeVolumes(List<LocalVolume> volumes, List<String> retained) {
         this(volumes, retained, List.of());
@@ -38,8 +44,12 @@ public record NodeVolumes(
     }
 
     public NodeVolumes withWriters(VolumeWriters current) {
-        return new NodeVolumes(volumes, retained, paths, current);
-    }
+        return new NodeVolumes(volumes, retained, paths, current, snapshots);
+}
+
+public Optional<SnapshotCopy> findSnapshot(String id) {
+return snapshots.stream().filter(each -> each.id().equals(id)).findFirst();
+}
 
     /// Describes each piece of data that would be lost with the node.
     public List<String> describeData() {

@@ -1,5 +1,7 @@
 package belt.cli.command.compose;
 
+import belt.cli.command.stack.DeployRun;
+
 import belt.cli.command.Call;
 import belt.cli.command.Globals;
 import belt.cli.command.Opt;
@@ -66,7 +68,7 @@ final class DeployOptions {
     record Planned(Application application, ProjectPlan project) {}
 
     Spec addTo(Spec spec) {
-        return spec.options(noDeps, build, pull, quietPull, removeOrphans, registryAuth);
+        return spec.options(noDeps, build, pull, quietPull, removeOrphans, registryAuth, DeployRun.NO_SNAPSHOT);
     }
 
     /// Ignores `BELT_NO_BUILD`, which tells the launcher not to build belt itself.

@@ -1,5 +1,8 @@
 package belt.cli.command.stack;
 
+import belt.cli.command.Opt;
+import belt.operations.applications.stack.snapshot.SnapshotPlanner;
+
 import belt.cli.command.Call;
 import belt.cli.command.Execution;
 import belt.cli.command.LockedRun;
@@ -34,7 +37,9 @@ import org.jspecify.annotations.Nullable;
 
 /// Prints a deployment and asks its questions, for every command that deploys or rolls back a single stack.
 public final class DeployRun {
-    private final Call call;
+    public static final Opt<Boolean> NO_SNAPSHOT = Opt.flag("--no-snapshot").help("do not copy volumes before a migration or a change of image");
+
+private final Call call;
     private final StackSpec stack;
     private final StackPlan plan;
     private final ImageLogins logins;
@@ -54,8 +59,9 @@ public final class DeployRun {
         this.logins = logins;
     }
 
-    public static DeployRun of(Call call, Application application, StackPlan plan) {
-        return new DeployRun(call, application.spec(), plan, application.logins());
+    /// The command must have the option {@link #NO_SNAPSHOT}.
+public static DeployRun of(Call call, Application application, StackPlan plan) throws InterruptedException {
+return new DeployRun(call, application.spec(), call.has(NO_SNAPSHOT) ? plan : SnapshotPlanner.addTo(plan, call.apis().recentManager()), application.logins());
     }
 
     /// Makes the deployment's success depend on these services.

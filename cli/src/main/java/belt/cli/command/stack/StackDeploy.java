@@ -53,8 +53,7 @@ public final class StackDeploy implements Command {
                         prune,
                         resolve,
                         registryAuth,
-                        backupsOnly,
-                        detach)
+                        backupsOnly, DeployRun.NO_SNAPSHOT, detach)
                 .example(
                         "belt stack deploy -c compose.yaml shop", "show the changes and apply them")
                 .example("belt stack deploy -c compose.yaml --plan shop", "preview the changes")

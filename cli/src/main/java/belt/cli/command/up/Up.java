@@ -1,5 +1,7 @@
 package belt.cli.command.up;
 
+import belt.cli.command.stack.DeployRun;
+
 import belt.cli.command.Call;
 import belt.cli.command.Command;
 import belt.cli.command.Exit;
@@ -67,7 +69,7 @@ final class Up implements Command {
                         .askingManager()
                         .arguments(FileArgument.SYNTAX)
                         .executingItsPlan()
-                        .options(registryAuth, render, showSecrets)
+                        .options(registryAuth, DeployRun.NO_SNAPSHOT, render, showSecrets)
                         .example("belt up", "apply belt.yaml in the current directory")
                         .example("belt up quickstart", "start the bundled example")
                         .example(
@@ -110,6 +112,9 @@ final class Up implements Command {
         PlanHeading.showEnvironment(call, file.source().project().environment());
         List<ProviderType> needs = FileProviders.of(call, file);
         ComposePart compose = readProject(call, file);
+if (call.has(DeployRun.NO_SNAPSHOT)) {
+compose.skipSnapshots();
+}
         PlanHeading.show(
                 call, file.source().project(), compose.findCompose(), compose.definedServices());
 

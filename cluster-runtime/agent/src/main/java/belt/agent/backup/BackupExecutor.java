@@ -28,6 +28,7 @@ public final class BackupExecutor implements Executor, AutoCloseable {
             Path engineSocket,
             EngineVolumes volumes,
             BackupSession session,
+PauseLocks pauses,
             InstantSource clock) {
         this.processes = processes;
         this.host =
@@ -37,7 +38,7 @@ public final class BackupExecutor implements Executor, AutoCloseable {
                         volumes,
                         session,
                         clock,
-                        new ConcurrentHashMap<>());
+                        new ConcurrentHashMap<>(), pauses);
     }
 
     @Override

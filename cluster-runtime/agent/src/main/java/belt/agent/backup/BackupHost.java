@@ -26,7 +26,8 @@ record BackupHost(
         EngineVolumes volumes,
         BackupSession session,
         InstantSource clock,
-        Map<String, Semaphore> exclusions) {
+        Map<String, Semaphore> exclusions,
+PauseLocks pauses) {
     private static final Logger LOG = LoggerFactory.getLogger(BackupHost.class);
     private static final Duration CLEANUP_TIMEOUT = Duration.ofMinutes(5);
 
@@ -39,6 +40,10 @@ record BackupHost(
     }
 
     Programs programs(TaskId task, Duration timeout) {
+return new Programs(directory(task).resolve("scratch"), environment(engineSocket), Deadline.in(timeout), clock);
+}
+
+static Map<String, String> environment(Path engineSocket) {
         var environment = new HashMap<>(System.getenv());
         environment.keySet().removeIf(name -> !name.matches("(?i)(https?|no)_proxy"));
         environment.putAll(
@@ -49,12 +54,11 @@ record BackupHost(
                         "/root",
                         "DOCKER_HOST",
                         "unix://" + engineSocket));
-        return new Programs(
-                directory(task).resolve("scratch"), environment, Deadline.in(timeout), clock);
+        return environment;
     }
 
     DockerWorkloads workloads(TaskId task, Programs programs) {
-        return new DockerWorkloads(programs, volumes, task, directory(task), log(task)::append);
+        return new DockerWorkloads(programs, volumes, task, directory(task), log(task)::append, pauses);
     }
 
     /// Ends what a run has left behind, and deletes its temporary files.

@@ -165,13 +165,7 @@ final class Capture {
             throws IOException, InterruptedException {
         new SqliteLogs(data).clear();
         long bytes = TreeState.of(data).bytes();
-        // du reports an error if a file vanishes, and still prints the total.
-        String kibibytes =
-                restic.programs()
-                        .run("du", "-sk", new AdoptedContent(data).find().orElse(data).toString())
-                        .out()
-                        .replaceFirst("(?s)\\D.*", "");
-        long diskBytes = kibibytes.isEmpty() ? bytes : Long.parseLong(kibibytes) * 1024;
+long diskBytes = TreeState.diskBytes(data, restic.programs());
         if (Math.max(bytes, diskBytes) < LIVE_PASS_BYTES) {
             return new Source(member, data, diskBytes, "", null);
         }

@@ -2,14 +2,21 @@ package belt.agent.backup;
 
 import java.nio.file.Path;
 
-/// Keeps a fifth of a disk's free space for the running services while a backup writes to it. It looks at the disk itself, because the
+/// Keeps a fifth of a disk's free space for the running services while a backup or snapshot writes to it. It looks at the disk itself, because the
 /// schedules of a node's jobs often coincide. Not thread-safe.
 final class DiskReserve implements Programs.Guard {
     private final Path directory;
     private final long freeBytes;
-    private boolean reached;
+    private final String subject;
+private boolean reached;
 
-    DiskReserve(Path directory) {
+DiskReserve(Path directory) {
+this(directory, "the data that is not uploaded yet");
+}
+
+/// @param subject what is written, for the message
+DiskReserve(Path directory, String subject) {
+this.subject = subject;
         this.directory = directory;
         this.freeBytes = directory.toFile().getUsableSpace();
     }
@@ -23,8 +30,8 @@ final class DiskReserve implements Programs.Guard {
         if (directory.toFile().getUsableSpace() - bytes < freeBytes / 5) {
             reached = true;
             throw new BackupFailure(
-                    "the data that is not uploaded yet needs more than 80%% of the %d MiB that are free in %s; add disk space to the node"
-                            .formatted(freeBytes >> 20, directory.getParent()));
+                    "%s needs more than 80%% of the %d MiB that are free in %s; add disk space to the node"
+                            .formatted(subject, freeBytes >> 20, directory.getParent()));
         }
     }
 

@@ -28,21 +28,15 @@ import java.util.function.Consumer;
 import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 
-/// Pauses containers and runs hooks with the node's `docker` command, which can resume containers after beltd has died.
+/// Finds the volumes of a backup and runs its hooks with the node's `docker` command.
 ///
 /// @param directory the task's directory, where the paused containers are recorded
 record DockerWorkloads(
-        Programs programs, LocalVolumes volumes, TaskId task, Path directory, Consumer<String> log)
+        Programs programs, LocalVolumes volumes, TaskId task, Path directory, Consumer<String> log, PauseLocks locks)
         implements Workloads {
-    private static final String PAUSED = "paused";
     private static final String COPIES = "copies";
-    private static final Duration ENGINE_TIMEOUT = Duration.ofMinutes(1);
-    private static final Duration START_TIMEOUT = Duration.ofMinutes(10);
-    private static final int PAUSE_ATTEMPTS = 3;
+private static final Duration START_TIMEOUT = Duration.ofMinutes(10);
     private static final int MAX_HOOK_LINES = 200;
-
-    /// Keeps the output of `docker inspect` below the limit of {@link Programs}.
-    private static final int INSPECT_BATCH = 20;
 
     @Override
     public Path requireData(BackupPlan.Member member) throws IOException, InterruptedException {
@@ -84,7 +78,7 @@ record DockerWorkloads(
 
     @Override
     public void runHook(BackupSettings settings) throws IOException, InterruptedException {
-        awaitStartedWriters(List.of(settings.volume()));
+        containers().awaitStartedWriters(List.of(settings.volume()));
         String container =
                 users(
                                 settings.volume(),
@@ -124,142 +118,19 @@ record DockerWorkloads(
         result.require("the before command of " + settings.volume());
     }
 
-    @Override
-    public Pause pause(List<String> names, Duration limit)
-            throws IOException, InterruptedException {
-        for (int attempt = 1; ; attempt++) {
-            List<String> containers = awaitStartedWriters(names);
-            try {
-                return containers.isEmpty() ? () -> {} : pauseContainers(containers, limit);
-            } catch (BackupFailure e) {
-                // A container may have stopped since it was listed.
-                if (attempt == PAUSE_ATTEMPTS) {
-                    throw e;
-                }
-            }
-        }
-    }
+@Override
+public Pause pause(List<String> names, Duration limit) throws IOException, InterruptedException {
+return containers().pause(names, limit);
+}
 
-    private Pause pauseContainers(List<String> containers, Duration limit)
-            throws IOException, InterruptedException {
-        Files.write(directory.resolve(PAUSED), containers);
-        Process guard =
-                programs.script(
-                                "pause.sh",
-                                Stream.concat(
-                                                Stream.of(Long.toString(limit.toSeconds() + 1)),
-                                                containers.stream())
-                                        .toList())
-                        .redirectErrorStream(true)
-                        .start();
-        Pause pause =
-                () -> {
-                    guard.getOutputStream().close();
-                    guard.onExit()
-                            .completeOnTimeout(guard, ENGINE_TIMEOUT.toSeconds(), TimeUnit.SECONDS)
-                            .join();
-                    if (guard.isAlive() || guard.exitValue() != 0) {
-                        throw new BackupFailure(
-                                "the engine did not resume the containers " + containers);
-                    }
-                    Files.delete(directory.resolve(PAUSED));
-                };
-        boolean paused = false;
-        try {
-            InputStream output = guard.getInputStream();
-            Deadline deadline = Deadline.in(ENGINE_TIMEOUT);
-            var text = new StringBuilder();
-            while (!paused) {
-                boolean waiting = guard.isAlive() && deadline.pause(Duration.ofMillis(10));
-                text.append(
-                        new String(output.readNBytes(output.available()), StandardCharsets.UTF_8));
-                paused = text.toString().lines().anyMatch(PAUSED::equals);
-                if (!paused && !waiting) {
-                    throw new BackupFailure(
-                            "pausing the containers failed: " + text.toString().strip());
-                }
-            }
-            return pause;
-        } finally {
-            if (!paused) {
-                pause.close();
-            }
-        }
-    }
+List<InspectedContainer> users(String name, String selection) throws IOException, InterruptedException {
+return containers().users(name, selection);
+}
 
-    /// Waits for containers that are starting: a pause would end the start period of their health check.
-    private List<String> awaitStartedWriters(List<String> names)
-            throws IOException, InterruptedException {
-        Deadline deadline = programs.within(START_TIMEOUT).deadline();
-        do {
-            var writers = new ArrayList<InspectedContainer>();
-            for (String name : names) {
-                for (InspectedContainer each : users(name, "--filter=status=running")) {
-                    if (each.mountsOf(name).stream().anyMatch(InspectedContainer::isWritable)) {
-                        writers.add(each);
-                    }
-                }
-            }
-            if (writers.stream().noneMatch(InspectedContainer::isStarting)) {
-                return writers.stream().map(InspectedContainer::id).distinct().toList();
-            }
-        } while (deadline.pause(Duration.ofSeconds(1)));
-        throw new BackupFailure(
-                "a container that uses " + String.join(", ", names) + " is still starting");
-    }
-
-    /// The containers that mount a volume or node path.
-    ///
-    /// @param selection an option of `docker ps`
-    List<InspectedContainer> users(String name, String selection)
-            throws IOException, InterruptedException {
-        String ids =
-                ProjectMount.isNodePath(name)
-                        ? docker("ps", "-q", selection)
-                        : docker("ps", "-q", selection, "-f", "volume=" + name);
-        var users = new ArrayList<InspectedContainer>();
-        for (List<String> batch :
-                ids.lines().gather(Gatherers.windowFixed(INSPECT_BATCH)).toList()) {
-            Programs.Result result =
-                    programs.within(ENGINE_TIMEOUT)
-                            .run(
-                                    directory,
-                                    Stream.concat(
-                                                    Stream.of("docker", "container", "inspect"),
-                                                    batch.stream())
-                                            .toList());
-            for (JsonObject each :
-                    JsonObject.objectsIn(
-                            JsonReader.parse(
-                                    result.err().contains("No such container")
-                                            ? result.out()
-                                            : result.require("docker inspect")))) {
-                var container = new InspectedContainer(each);
-                if (!container.mountsOf(name).isEmpty()) {
-                    users.add(container);
-                }
-            }
-        }
-        return users;
-    }
-
-    @Override
-    public List<FileMount> fileMounts(String volume, Path data)
-            throws IOException, InterruptedException {
-        var mounts = new ArrayList<FileMount>();
-        var seen = new HashSet<Path>();
-        for (InspectedContainer container :
-                users(volume, "--all").stream()
-                        .sorted(Comparator.comparing(InspectedContainer::lastRunning).reversed())
-                        .toList()) {
-            for (FileMount mount : container.fileMounts(volume, data)) {
-                if (seen.add(mount.file()) || container.isRunning()) {
-                    mounts.add(mount);
-                }
-            }
-        }
-        return mounts;
-    }
+@Override
+public List<FileMount> fileMounts(String volume, Path data) throws IOException, InterruptedException {
+return containers().fileMounts(volume, data);
+}
 
     @Override
     public Path createCopyDirectory() throws IOException, InterruptedException {
@@ -292,24 +163,15 @@ record DockerWorkloads(
     /// Ends the hook and the pause of an interrupted run, and removes its copies.
     void recover() throws IOException, InterruptedException {
         HookProcesses.kill(task);
-        Path record = directory.resolve(PAUSED);
-        if (Files.exists(record)) {
-            List<String> recorded = Files.readAllLines(record);
-            for (String container :
-                    docker("ps", "-q", "--no-trunc", "-f", "status=paused")
-                            .lines()
-                            .filter(recorded::contains)
-                            .toList()) {
-                docker("unpause", container);
-            }
-            Files.deleteIfExists(record);
-        }
+containers().resume();
         removeCopies();
     }
 
-    private String docker(String... arguments) throws IOException, InterruptedException {
-        return programs.within(ENGINE_TIMEOUT)
-                .run(directory, Stream.concat(Stream.of("docker"), Stream.of(arguments)).toList())
-                .require("docker " + arguments[0]);
-    }
+private String docker(String... arguments) throws IOException, InterruptedException {
+return containers().docker(arguments);
+}
+
+private VolumeContainers containers() {
+return new VolumeContainers(programs, directory, locks, START_TIMEOUT);
+}
 }

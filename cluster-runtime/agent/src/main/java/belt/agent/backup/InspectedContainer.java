@@ -28,7 +28,15 @@ record InspectedContainer(JsonObject json) {
         return json.flag("State", "Running");
     }
 
-    Instant lastRunning() {
+    boolean isPaused() {
+return json.flag("State", "Paused");
+}
+
+boolean isRestarting() {
+return json.flag("State", "Restarting");
+}
+
+Instant lastRunning() {
         return isRunning() ? Instant.MAX : json.time("State", "FinishedAt");
     }
 

@@ -1,5 +1,7 @@
 package belt.agent.volume;
 
+import belt.model.SnapshotCopy;
+
 import belt.agent.problem.AgentProblem;
 import belt.api.VolumeMessage;
 import belt.core.BeltException;
@@ -21,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Brings the volumes on this node in line with their claims, and carries out the orders of handovers. Not thread-safe.
+/// Brings the volumes on this node in line with their claims, and carries out the orders of handovers and snapshots. Not thread-safe.
 public final class ClaimReconciler {
     private static final Logger LOG = LoggerFactory.getLogger(ClaimReconciler.class);
 
@@ -128,7 +130,8 @@ public final class ClaimReconciler {
                             "volume " + claim.volume() + " is not ready: " + e.getMessage());
                 }
             }
-            results = carryOut(reply, held, failures);
+            changed |= keepSnapshots(reply);
+results = carryOut(reply, held, failures);
             if ((!changed && results.isEmpty()) || round == MAX_ROUNDS) {
                 disk.expire(reply.claims(), reply.conflicts().keySet());
                 return new Outcome(node, held, reply, failures);
@@ -136,7 +139,18 @@ public final class ClaimReconciler {
         }
     }
 
-    /// An order that has to wait gets no result.
+    /// A snapshot that cannot be deleted must not keep tasks from starting.
+private boolean keepSnapshots(VolumeMessage.VolumeClaims reply) throws InterruptedException {
+SnapshotCopy.Wanted wanted = reply.snapshots();
+try {
+return wanted != null && disk.keepSnapshots(wanted);
+} catch (BeltException e) {
+LOG.warn("{}", e.getMessage());
+return false;
+}
+}
+
+/// An order that has to wait gets no result.
     private List<DiskOrder.Result> carryOut(
             VolumeMessage.VolumeClaims reply, NodeVolumes held, Map<String, String> failures)
             throws InterruptedException {
@@ -156,7 +170,7 @@ public final class ClaimReconciler {
                 throw e;
             } catch (BeltException e) {
                 LOG.warn(
-                        "the handover of volume {} failed on this node: {}",
+                        "an order for volume {} failed on this node: {}",
                         order.volume(),
                         e.getMessage());
                 results.add(new DiskOrder.Result(order.id(), String.valueOf(e.getMessage())));

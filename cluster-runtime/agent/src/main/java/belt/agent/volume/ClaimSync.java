@@ -1,5 +1,7 @@
 package belt.agent.volume;
 
+import belt.core.Outcome;
+
 import belt.agent.problem.AgentProblem;
 import belt.agent.task.VolumeCheck;
 import belt.agent.timer.Timer;
@@ -78,7 +80,8 @@ public final class ClaimSync implements VolumeCheck, AutoCloseable {
 
     public void start() {
         if (disk != null) {
-            schedulePoll(disk);
+            disk.whenOrderFinishes(this::changed);
+schedulePoll(disk);
         }
     }
 
@@ -113,7 +116,7 @@ public final class ClaimSync implements VolumeCheck, AutoCloseable {
                 order.id(),
                 switch (order.kind()) {
                     case CHECK_UNUSED, RETIRE, DISCARD -> "";
-                    case RESTAGE, REPLACE_PATH, CHECK_ACTIVE ->
+                    case RESTAGE, REPLACE_PATH, CHECK_ACTIVE, SNAPSHOT ->
                             "this node has no engine, so it cannot store volumes";
                 });
     }

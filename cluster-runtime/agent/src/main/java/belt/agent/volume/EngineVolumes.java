@@ -1,5 +1,9 @@
 package belt.agent.volume;
 
+import belt.model.LocalVolume;
+import belt.model.SnapshotCopy;
+import belt.model.SnapshotCost;
+
 import belt.agent.ingress.PortUsers;
 import belt.core.BeltException;
 import belt.engine.ComposeCatalog;
@@ -43,13 +47,18 @@ public final class EngineVolumes implements LocalVolumes {
     private final WriterListing writers;
     private final VolumeStaging staging;
     private final CopyExpiry expiry;
-    private final SlowOrders slowOrders = new SlowOrders();
+    private final SnapshotOrders snapshots;
+private final SlowOrders slowOrders = new SlowOrders();
     private volatile @Nullable ClaimedPaths paths;
 
     /// The {@link NodeVolumes#paths} of the latest listing.
     private volatile List<String> written = List.of();
 
     public EngineVolumes(DockerEngine engine, InstantSource clock) {
+this(engine, clock, VolumeCopier.NONE);
+}
+
+public EngineVolumes(DockerEngine engine, InstantSource clock, VolumeCopier copier) {
         catalog = engine.volumes();
         compose = engine.compose();
         ports = new PortUsers(engine);
@@ -58,6 +67,7 @@ public final class EngineVolumes implements LocalVolumes {
         writers = new WriterListing(catalog, storage);
         staging = new VolumeStaging(catalog, storage, clock);
         expiry = new CopyExpiry(storage);
+snapshots = new SnapshotOrders(catalog, storage, staging, copier, clock);
     }
 
     public VolumeStaging staging() {
@@ -190,11 +200,26 @@ public final class EngineVolumes implements LocalVolumes {
                 staging.discardInBackground(volume, identityOf(order));
                 yield true;
             }
-            case CHECK_ACTIVE -> throw new BeltException.Bug("only the claims answer " + order);
+            case SNAPSHOT -> snapshots.advance(order);
+case CHECK_ACTIVE -> throw new BeltException.Bug("only the claims answer " + order);
         };
     }
 
-    private static VolumeIdentity identityOf(DiskOrder order) {
+    @Override
+public void whenOrderFinishes(Runnable listener) {
+snapshots.whenFinished(listener);
+}
+
+@Override
+public boolean keepSnapshots(SnapshotCopy.Wanted wanted) throws InterruptedException {
+return snapshots.keep(wanted);
+}
+
+public SnapshotCost snapshotCost(String volume) throws InterruptedException {
+return snapshots.measure(volume, volume.contains(ProjectMount.VOLUME_INFIX) && listing.list().find(volume).filter(LocalVolume::hasOnlyShippedFiles).isPresent());
+}
+
+private static VolumeIdentity identityOf(DiskOrder order) {
         return Objects.requireNonNull(order.identity());
     }
 

@@ -1,5 +1,7 @@
 package belt.agent.volume;
 
+import belt.model.SnapshotCopy;
+
 import belt.model.DiskOrder;
 import belt.model.NodeVolumes;
 import belt.model.ServiceSpec;
@@ -44,7 +46,17 @@ public interface LocalVolumes {
     /// @throws belt.core.BeltException if it fails
     boolean carryOut(DiskOrder order) throws InterruptedException;
 
-    /// Lets staged and retained copies age, and deletes the expired ones in the background. Call it periodically.
+    /// Sets the listener that is told when an order has finished in the background.
+default void whenOrderFinishes(Runnable listener) {}
+
+/// Abandons and deletes all other snapshots. Call it before the orders of the same reply.
+///
+/// @return whether one was deleted
+default boolean keepSnapshots(SnapshotCopy.Wanted wanted) throws InterruptedException {
+return false;
+}
+
+/// Lets staged and retained copies age, and deletes the expired ones in the background. Call it periodically.
     ///
     /// @param claims just received from the leader; they include all claims that name this node or a retained volume
     /// @param endangered the volumes whose claimed copy is unavailable or in doubt; their copies are kept

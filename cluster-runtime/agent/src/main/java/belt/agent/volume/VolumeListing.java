@@ -1,5 +1,7 @@
 package belt.agent.volume;
 
+import belt.model.SnapshotCopy;
+
 import belt.agent.bind.BindStatuses;
 import belt.agent.volume.CopyStore.Copy;
 import belt.core.AtomicFile;
@@ -93,9 +95,21 @@ final class VolumeListing {
                                     .distinct()
                                     .sorted()
                                     .toList(),
-                            paths(all));
-                });
-    }
+                            paths(all), null, snapshots(copies));
+});
+}
+
+private static List<SnapshotCopy> snapshots(List<Copy> copies) {
+var found = new ArrayList<SnapshotCopy>();
+for (Copy copy : copies) {
+CopyMetadata.Snapshot snapshot = copy.metadata().snapshot();
+if (snapshot != null && copy.metadata().state() != State.INCOMPLETE) {
+found.add(new SnapshotCopy(copy.id(), copy.metadata().created(), snapshot.pause(), snapshot.bytes()));
+}
+}
+found.sort(Comparator.comparing(SnapshotCopy::id));
+return found;
+}
 
     /// See {@link NodeVolumes#paths}. It includes the volumes of plugins that store data on the node.
     private List<String> paths(List<EngineVolume> all) throws InterruptedException {

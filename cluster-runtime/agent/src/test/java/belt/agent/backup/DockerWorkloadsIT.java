@@ -73,8 +73,7 @@ class DockerWorkloadsIT {
                                 Clock.systemUTC()),
                         new EngineVolumes(engine.engine, Clock.systemUTC()),
                         new TaskId(RandomId.next()),
-                        directory,
-                        _ -> {});
+                        directory, _ -> {}, new PauseLocks());
     }
 
     @AfterEach

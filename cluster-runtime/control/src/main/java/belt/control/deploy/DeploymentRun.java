@@ -187,7 +187,7 @@ final class DeploymentRun {
                             "the cluster was restored from a backup that was taken during this deployment");
             writer.store(
                     state.failing(restored).in(DeploymentState.Phase.FAILED),
-                    context.store().read(this::removingParts));
+                    context.store().read(view -> cleaningUp(view, state)));
             return true;
         }
         if (request == null) {
@@ -335,9 +335,11 @@ final class DeploymentRun {
                                         .isPresent());
     }
 
-    private List<Action> removingParts(View view) {
-        return Deployments.removingParts(view, part -> part.name().startsWith(id + "."));
-    }
+private List<Action> cleaningUp(View view, DeploymentState state) {
+var actions = new ArrayList<>(Deployments.removingParts(view, part -> part.name().startsWith(id + ".")));
+actions.addAll(new DataSnapshots(view, state.header().stack()).withdrawing(id));
+return actions;
+}
 
     /// Also deletes the request with its secrets.
     private void end(StateWriter writer, @Nullable Failure failure) {
@@ -349,7 +351,10 @@ final class DeploymentRun {
                         : state.failing(failure).in(DeploymentState.Phase.FAILED),
                 context.store()
                         .read(view -> {
-                            var actions = new ArrayList<>(removingParts(view));
+                            var actions = new ArrayList<>(cleaningUp(view, state));
+if (failure == null && !state.traces().finishedRelease().isEmpty()) {
+actions.addAll(new DataSnapshots(view, header.stack()).settling(id, header.order()));
+}
                             if (failure != null && spoilsRelease(state, failure)) {
                                 var releases = new Releases(view, header.stack());
                                 actions.addAll(

@@ -205,7 +205,10 @@ record Steps(
                                                                             view, request.stack())
                                                                     .isBehind(service, names))),
                             service -> objects.renewSecrets(log, service));
-            case BeginAdoption begin -> adoption().begin(begin);
+            case DeploymentStep.TakeSnapshot(var volumes) -> {
+return new SnapshotTaking(objects.store(), writer, patience).proceed(volumes);
+}
+case BeginAdoption begin -> adoption().begin(begin);
             case OrderNode(var order) -> {
                 return adoption().order(order);
             }

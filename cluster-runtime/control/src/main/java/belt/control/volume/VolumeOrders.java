@@ -1,5 +1,10 @@
 package belt.control.volume;
 
+import belt.model.deploy.PendingSnapshot;
+import belt.model.ResourceType;
+import java.util.stream.Stream;
+import java.util.function.UnaryOperator;
+
 import belt.model.ClusterRestore;
 import belt.model.DiskOrder;
 import belt.model.NodeId;
@@ -12,7 +17,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// Carries the {@link DiskOrder}s of handovers in the replies to volume reports, and their results in the next report.
+/// Carries the {@link DiskOrder}s of handovers and snapshots in the replies to volume reports, and their results in the next report.
 public final class VolumeOrders {
     private VolumeOrders() {}
 
@@ -27,21 +32,32 @@ public final class VolumeOrders {
     }
 
     /// The nodes that have to report after a resource was written.
-    public static Set<NodeId> awaitedBy(StoredResource resource) {
-        return resource.kind().equals(VolumeHandover.KIND.name())
-                ? VolumeHandover.KIND.decode(resource).openOrders().stream()
-                        .map(DiskOrder::node)
-                        .collect(Collectors.toSet())
-                : Set.of();
+public static Set<NodeId> awaitedBy(StoredResource resource) {
+        List<DiskOrder> orders = List.of();
+        if (resource.kind().equals(VolumeHandover.KIND.name())) {
+            orders = VolumeHandover.KIND.decode(resource).openOrders();
+        } else if (resource.kind().equals(PendingSnapshot.KIND.name())) {
+            orders = PendingSnapshot.KIND.decode(resource).openOrders();
+        }
+        return orders.stream().map(DiskOrder::node).collect(Collectors.toSet());
     }
 
     static List<DiskOrder> open(View view, NodeId node) {
-        return view.resources(VolumeHandover.KIND).stream()
-                .map(VolumeHandover.KIND::decode)
-                .filter(handover -> !isFromBackup(view, handover))
-                .flatMap(handover -> handover.openOrders().stream())
+        return Stream.concat(
+                        view.resources(VolumeHandover.KIND).stream()
+                                .map(VolumeHandover.KIND::decode)
+                                .filter(handover -> !isFromBackup(view, handover))
+                                .flatMap(handover -> handover.openOrders().stream()),
+                        pendingSnapshots(view).flatMap(pending -> pending.openOrders().stream()))
                 .filter(order -> order.node().equals(node))
                 .toList();
+    }
+
+    /// Without those from the backup of a restored cluster.
+    static Stream<PendingSnapshot> pendingSnapshots(View view) {
+        return view.resources(PendingSnapshot.KIND).stream()
+                .map(PendingSnapshot.KIND::decode)
+                .filter(pending -> pending.incarnation().equals(incarnation(view)));
     }
 
     /// A node can only answer its own orders.
@@ -53,17 +69,19 @@ public final class VolumeOrders {
                 open(view, node).stream().map(DiskOrder::id).collect(Collectors.toSet());
         List<DiskOrder.Result> own =
                 results.stream().filter(result -> asked.contains(result.order())).toList();
-        var actions = new ArrayList<Action>();
-        for (StoredResource stored : view.resources(VolumeHandover.KIND)) {
-            VolumeHandover before = VolumeHandover.KIND.decode(stored);
-            VolumeHandover after = before.withResults(own);
+return Stream.concat(
+                        changing(view, VolumeHandover.KIND, each -> each.withResults(own)),
+                        changing(view, PendingSnapshot.KIND, each -> each.withResults(own)))
+                .toList();
+    }
+
+    private static <T extends Record> Stream<Action> changing(View view, ResourceType<T> kind, UnaryOperator<T> change) {
+        return view.resources(kind).stream().mapMulti((stored, actions) -> {
+            T before = kind.decode(stored);
+            T after = change.apply(before);
             if (!after.equals(before)) {
-                actions.add(
-                        new Action.PutResource(
-                                VolumeHandover.KIND.encode(stored.name(), after),
-                                stored.meta().version()));
+                actions.accept(new Action.PutResource(kind.encode(stored.name(), after), stored.meta().version()));
             }
-        }
-        return actions;
+        });
     }
 }

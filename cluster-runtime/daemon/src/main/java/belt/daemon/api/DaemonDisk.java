@@ -1,5 +1,7 @@
 package belt.daemon.api;
 
+import belt.model.SnapshotCost;
+
 import belt.agent.problem.AgentProblem;
 import belt.agent.volume.EngineVolumes;
 import belt.core.BeltException;
@@ -27,7 +29,12 @@ public record DaemonDisk(Optional<EngineVolumes> volumes) implements NodeDisk {
     }
 
     @Override
-    public StagedCopy stage(String volume, VolumeIdentity identity, Map<String, String> labels)
+public SnapshotCost snapshotCost(String volume) throws InterruptedException {
+return require().snapshotCost(volume);
+}
+
+@Override
+public StagedCopy stage(String volume, VolumeIdentity identity, Map<String, String> labels)
             throws InterruptedException {
         return require().staging().stage(volume, identity, labels);
     }

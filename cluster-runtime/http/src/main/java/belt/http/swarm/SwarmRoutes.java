@@ -1,5 +1,6 @@
 package belt.http.swarm;
 
+import belt.http.swarm.service.SnapshotCostsApi;
 import belt.core.LoopWork;
 import belt.http.relay.Engine;
 import belt.http.relay.LeaderForwarder;
@@ -112,6 +113,7 @@ public final class SwarmRoutes {
         new UpgradesApi(gate).addTo(router);
         new ServicesApi(gate, new RandomName(new SecureRandom())).addTo(router);
         new DeploymentsApi(gate).addTo(router);
+new SnapshotCostsApi(gate).addTo(router);
         new TasksApi(gate).addTo(router);
         new TaskForwardApi(local).addTo(router);
         new NodeRelayApi(gate).addTo(router);

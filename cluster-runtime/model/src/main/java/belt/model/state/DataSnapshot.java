@@ -1,5 +1,11 @@
 package belt.model.state;
 
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashSet;
+import belt.model.TypedResource;
+
 import belt.model.NodeId;
 import belt.model.ResourceAccess;
 import belt.model.ResourceType;
@@ -51,6 +57,28 @@ public record DataSnapshot(
     /// The volumes whose copies still exist.
     public List<Volume> present() {
         return volumes.stream().filter(volume -> !volume.gone()).toList();
+    }
+
+    /// The snapshots that make room for a new one of some volumes. The first of each volume since the last successful deployment stays, and
+    /// so does that deployment's own.
+    ///
+    /// @param all those of one stack, the oldest first
+    public static List<TypedResource<DataSnapshot>> superseded(List<TypedResource<DataSnapshot>> all, Collection<String> volumes) {
+        var dropped = new ArrayList<TypedResource<DataSnapshot>>();
+        var covered = new HashSet<String>();
+        for (int i = 0; i < all.size(); i++) {
+            TypedResource<DataSnapshot> each = all.get(i);
+            List<String> names = each.value().present().stream().map(Volume::name).toList();
+            boolean stays =
+                    each.value().settledBy().isEmpty()
+                            ? covered.addAll(names)
+                            : each.value().settledBy().equals(each.name())
+                                    && all.stream().skip(i + 1L).allMatch(later -> later.value().settledBy().isEmpty());
+            if (!stays && !Collections.disjoint(names, volumes)) {
+                dropped.add(each);
+            }
+        }
+        return dropped;
     }
 
     public DataSnapshot withVolumes(List<Volume> others) {

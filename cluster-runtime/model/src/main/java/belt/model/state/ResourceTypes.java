@@ -1,5 +1,6 @@
 package belt.model.state;
 
+import belt.model.deploy.PendingSnapshot;
 import belt.model.ClusterRestore;
 import belt.model.MirrorLease;
 import belt.model.NodeVolumes;
@@ -64,7 +65,8 @@ public final class ResourceTypes {
                     OpenAdoption.KIND,
                     CompletedAdoption.KIND,
                     OperationRecord.KIND,
-                    PortUse.KIND,
+                    PendingSnapshot.KIND,
+PortUse.KIND,
                     ProxySettings.KIND,
                     RepositoryRequest.KIND,
                     RootSuccession.KIND,

@@ -1,5 +1,7 @@
 package belt.operations.up;
 
+import belt.operations.applications.stack.snapshot.SnapshotPlanner;
+
 import belt.client.ClusterClient;
 import belt.client.PublishedPort;
 import belt.core.BeltException;
@@ -63,8 +65,9 @@ public final class ComposePart {
     /// Whether the stack is named after its directory, which can change unintentionally.
     private final boolean unnamed;
 
-    private ComposePart(
-            ClusterFile file,
+    private boolean snapshots = true;
+
+private ComposePart(ClusterFile file,
             Optional<Reading<Application>> reading,
             Reporter out,
             boolean unnamed) {
@@ -360,7 +363,11 @@ public final class ComposePart {
         return spec.isPresent() || former ? compared(apis) : List.of();
     }
 
-    private List<StackPlan> compared(Apis apis) throws InterruptedException {
+    public void skipSnapshots() {
+snapshots = false;
+}
+
+private List<StackPlan> compared(Apis apis) throws InterruptedException {
         ClusterClient manager = apis.manager().client();
         LiveStack live = LiveStack.of(manager);
         String name = spec.map(StackSpec::name).orElse("");
@@ -387,7 +394,8 @@ public final class ComposePart {
                             service ->
                                     removed.contains(service.name())
                                             || service.labels().containsKey(SpecHash.LABEL));
-            plans.add(application.orElseThrow().plan(manager, live, options, Set.of()).whole());
+            StackPlan plan = application.orElseThrow().plan(manager, live, options, Set.of()).whole();
+plans.add(snapshots ? SnapshotPlanner.addTo(plan, manager) : plan);
         }
         return plans;
     }

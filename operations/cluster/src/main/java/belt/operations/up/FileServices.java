@@ -1,5 +1,6 @@
 package belt.operations.up;
 
+import belt.operations.applications.stack.SnapshotOptOuts;
 import belt.model.FileKind;
 import belt.model.ServiceSpec;
 import belt.model.ServiceVolumes;
@@ -55,8 +56,7 @@ final class FileServices {
                         List.of(),
                         Map.of(),
                         references(specs.values()),
-                        unclaimed,
-                        List.of(),
+                        unclaimed, SnapshotOptOuts.NONE, List.of(),
                         List.of(),
                         new PartialOwnership(given)));
     }

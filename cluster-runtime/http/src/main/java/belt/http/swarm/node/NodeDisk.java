@@ -1,5 +1,7 @@
 package belt.http.swarm.node;
 
+import belt.model.SnapshotCost;
+
 import belt.model.InactiveCopy;
 import belt.model.NodeVolumes;
 import belt.model.StagedCopy;
@@ -13,7 +15,9 @@ public interface NodeDisk {
 
     List<InactiveCopy> copies() throws InterruptedException;
 
-    StagedCopy stage(String volume, VolumeIdentity identity, Map<String, String> labels)
+    SnapshotCost snapshotCost(String volume) throws InterruptedException;
+
+StagedCopy stage(String volume, VolumeIdentity identity, Map<String, String> labels)
             throws InterruptedException;
 
     void seal(String volume, VolumeIdentity identity) throws InterruptedException;

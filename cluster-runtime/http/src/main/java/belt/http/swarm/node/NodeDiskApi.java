@@ -1,5 +1,9 @@
 package belt.http.swarm.node;
 
+import java.util.Base64;
+import belt.core.codec.RecordCodec;
+import belt.model.SnapshotCost;
+
 import belt.core.ClaimLabel;
 import belt.core.json.JsonObject;
 import belt.http.dto.VolumeJson;
@@ -34,7 +38,8 @@ public final class NodeDiskApi {
                         "GET",
                         "/belt/v1/volume-copies",
                         (exchange, _) -> copies(exchange))
-                .on("POST", PATH + "/{volume}/{action}", this::change);
+                .on(Permission.READ, "GET", SnapshotCost.target("{volume}"), this::snapshotCost)
+.on("POST", PATH + "/{volume}/{action}", this::change);
     }
 
     private void list(Exchange exchange) throws InterruptedException {
@@ -48,7 +53,20 @@ public final class NodeDiskApi {
                 200, json -> json.object(o -> o.array("Copies", copies, NodeDiskApi::writeCopy)));
     }
 
-    private static void writeCopy(JsonWriter json, InactiveCopy copy) {
+    private void snapshotCost(Exchange exchange, List<String> parts) throws InterruptedException {
+byte[] cost = RecordCodec.of(SnapshotCost.class).encode(disk.snapshotCost(volumeIn(parts)));
+exchange.json(200, json -> json.object(o -> o.text("Payload", Base64.getEncoder().encodeToString(cost))));
+}
+
+private static String volumeIn(List<String> parts) {
+String volume = parts.getFirst();
+if (volume.contains("{") || !ClaimLabel.isClaimable(volume)) {
+throw ApiError.badRequest("'" + volume + "' is not a valid volume name");
+}
+return volume;
+}
+
+private static void writeCopy(JsonWriter json, InactiveCopy copy) {
         CopyMetadata metadata = copy.metadata();
         json.object(o -> {
             o.text("ID", copy.id());
@@ -60,16 +78,17 @@ public final class NodeDiskApi {
             o.number("Size", copy.sizeBytes());
             o.object("Former", former -> VolumeJson.writeIdentity(former, metadata.former()));
             o.object("Staged", staged -> VolumeJson.writeIdentity(staged, metadata.staged()));
+CopyMetadata.Snapshot snapshot = metadata.snapshot();
+if (snapshot != null) {
+o.object("Snapshot", source -> VolumeJson.writeIdentity(source, snapshot.source()));
+}
         });
     }
 
     private void change(Exchange exchange, List<String> parts)
             throws IOException, InterruptedException {
-        String volume = parts.getFirst();
-        if (volume.contains("{") || !ClaimLabel.isClaimable(volume)) {
-            throw ApiError.badRequest("'" + volume + "' is not a valid volume name");
-        }
-        JsonObject body = Requests.body(exchange);
+        String volume = volumeIn(parts);
+JsonObject body = Requests.body(exchange);
         switch (parts.getLast()) {
             case "stage" -> {
                 StagedCopy staged = disk.stage(volume, identity(body), body.textMap("Labels"));

@@ -197,10 +197,8 @@ public final class ExtensionKeys {
                             "overlap",
                             Basic.BOOLEAN,
                             "Allow several writers: a task and [its replacement](volumes.md#updates), or [containers outside the project](volumes.md#other-containers-on-a-volume)"),
-                    Key.optional(
-                            "backup",
-                            BACKUP,
-                            "Schedule [backups](backups.md); implies `claim: true`"));
+                    Key.optional("snapshot", Basic.BOOLEAN, "Whether deployments take a [snapshot](volumes.md#snapshots-before-risky-steps) before a risky step").withDefault("true"),
+Key.optional("backup", BACKUP, "Schedule [backups](backups.md); implies `claim: true`"));
 
     public static final Section MOUNT =
             Section.of(
@@ -212,10 +210,8 @@ public final class ExtensionKeys {
                             "exclude",
                             new ListOf(Basic.STRING),
                             "Paths inside the source that are not uploaded. Files that the volume already has there stay. Patterns are not supported."),
-                    Key.optional(
-                            "backup",
-                            BACKUP,
-                            "Schedule [backups](backups.md); the only key that an anonymous volume accepts"));
+                    Key.optional("snapshot", Basic.BOOLEAN, "Whether deployments take a [snapshot](volumes.md#snapshots-before-risky-steps) before a risky step").withDefault("true"),
+Key.optional("backup", BACKUP, "Schedule [backups](backups.md); an anonymous volume accepts only this key and `snapshot`"));
 
     private ExtensionKeys() {}
 

@@ -84,7 +84,7 @@ final class MountShape {
         if (mount.containsKey(ExtensionKeys.KEY) && !type.equals("bind") && !anonymousBackup) {
             throw part.bad(
                     YamlProblem.UNKNOWN_KEY,
-                    "x-belt must be directly under a service, a volume or a mount of type bind; an anonymous volume accepts only x-belt.backup");
+                    "x-belt must be directly under a service, a volume or a mount of type bind; an anonymous volume accepts only x-belt.backup and x-belt.snapshot");
         }
         for (String other : Set.of("bind", "volume", "tmpfs", "image")) {
             if (mount.containsKey(other) && !other.equals(type)) {

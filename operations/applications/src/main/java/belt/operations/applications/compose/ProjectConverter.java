@@ -200,7 +200,7 @@ public final class ProjectConverter {
                         binds(),
                         new BindConverter(compose).rootPaths(services.values()),
                         external,
-                        volumes.optedOut(),
+                        volumes.optedOut(), volumes.withoutSnapshots(),
                         compose.inactive().entrySet().stream()
                                 .flatMap(each -> inactiveRoutes(each.getKey(), each.getValue()))
                                 .toList(),

@@ -1,5 +1,8 @@
 package belt.operations.applications.compose;
 
+import belt.core.BeltException;
+import belt.operations.applications.stack.SnapshotOptOuts;
+
 import belt.core.ClaimLabel;
 import belt.core.json.JsonObject;
 import belt.model.ServiceSpec;
@@ -55,7 +58,16 @@ record VolumeConverter(Namespace names) {
         return select(key -> extension(key).has("claim") && !isClaimed(key));
     }
 
-    Set<String> external() {
+    SnapshotOptOuts withoutSnapshots() {
+Predicate<JsonObject> off = extension -> extension.has("snapshot") && !extension.flag("snapshot");
+return new SnapshotOptOuts(
+select(key -> off.test(extension(key))),
+names.compose().section("services").entrySet().stream()
+.collect(Collectors.toMap(service -> names.service(service.getKey()),
+service -> service.getValue().objects("volumes").stream().filter(mount -> off.test(mount.object(ExtensionKeys.KEY))).map(mount -> mount.text("target")).toList())));
+}
+
+Set<String> external() {
         return select(key -> names.compose().content().flag("volumes", key, "external"));
     }
 

@@ -267,8 +267,7 @@ public record ProjectPlan(
                                     deployed.contains(wait.dependency().service())
                                             && deployed.stream()
                                                     .anyMatch(each ->
-                                                            spec.dependencies(each)
-                                                                    .contains(wait.dependency()));
+                                                            spec.prerequisites(each).contains(wait.dependency()));
                             case ServiceStep.RestartDependent restart ->
                                     deployed.contains(restart.name())
                                             && restart.before().keySet().stream()

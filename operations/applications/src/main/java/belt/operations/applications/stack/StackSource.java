@@ -20,6 +20,7 @@ import java.util.stream.Collectors;
 /// @param rootPaths for each bind source that depends on the home directory, the path that it has for root
 /// @param external the objects that the stack uses but does not create
 /// @param unclaimed the volumes that opt out of default claims
+/// @param withoutSnapshots the volumes that opt out of snapshots
 /// @param inactiveRoutes the routes of the services whose profiles are not enabled
 /// @param notices warnings for the operator
 /// @param ownership how much of an existing service the files control
@@ -32,6 +33,7 @@ public record StackSource(
         Map<String, String> rootPaths,
         Set<ObjectName> external,
         Set<String> unclaimed,
+SnapshotOptOuts withoutSnapshots,
         List<Route> inactiveRoutes,
         List<String> notices,
         Ownership ownership) {
@@ -46,8 +48,7 @@ public record StackSource(
                 Map.of(),
                 List.of(),
                 Map.of(),
-                Set.of(),
-                Set.of(),
+                Set.of(), Set.of(), SnapshotOptOuts.NONE,
                 List.of(),
                 List.of(),
                 Ownership.WHOLE);
@@ -67,6 +68,7 @@ public record StackSource(
                 rootPaths,
                 external,
                 unclaimed,
+withoutSnapshots,
                 inactiveRoutes,
                 notices,
                 ownership);
@@ -82,6 +84,7 @@ public record StackSource(
                 rootPaths,
                 external,
                 unclaimed,
+withoutSnapshots,
                 inactiveRoutes,
                 notices,
                 ownership);
@@ -97,6 +100,7 @@ public record StackSource(
                 rootPaths,
                 external,
                 unclaimed,
+withoutSnapshots,
                 inactiveRoutes,
                 notices,
                 ownership);

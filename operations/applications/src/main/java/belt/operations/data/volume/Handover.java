@@ -96,7 +96,7 @@ public final class Handover {
         setPart(copy.volume(), null, "", copy.id());
         addCopy(
                 ClaimedVolume.require(group, copy.volume()),
-                metadata.staged() != null ? metadata.staged() : metadata.former());
+                metadata.origin());
     }
 
     /// @return the identity under which the command must stage its copy of the volume

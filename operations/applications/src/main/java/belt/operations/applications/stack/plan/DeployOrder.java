@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/// Orders the steps for a stack's services by `depends_on`. A service that changes waits for those that it names; one that stays as it is
-/// waits for nothing.
+/// Orders the steps for a stack's services by `depends_on`, and scheduled jobs after migrations. A service that changes waits for those that it names; one
+/// that stays as it is waits for nothing.
 final class DeployOrder {
     private final StackSpec wanted;
     private final Map<String, StackStep> steps;
@@ -51,7 +51,7 @@ final class DeployOrder {
         Integer known = depths.get(service);
         if (known == null) {
             known =
-                    wanted.dependencies(service).stream()
+                    wanted.prerequisites(service).stream()
                             .mapToInt(each -> depth(each.service()) + 1)
                             .max()
                             .orElse(0);
@@ -67,7 +67,7 @@ final class DeployOrder {
             return;
         }
         waiting.add(service);
-        wanted.dependencies(service).forEach(each -> place(each.service(), guardsFirst));
+        wanted.prerequisites(service).forEach(each -> place(each.service(), guardsFirst));
         if (guardsFirst) {
             step.deployed().ifPresent(this::placeGuards);
         }
@@ -94,7 +94,7 @@ final class DeployOrder {
             step.deployed()
                     .map(ServiceSpec::name)
                     .ifPresent(service -> {
-                        for (Dependency dependency : wanted.dependencies(service)) {
+                        for (Dependency dependency : wanted.prerequisites(service)) {
                             if (awaited.add(dependency)) {
                                 all.add(
                                         new ServiceStep.Await(

@@ -389,7 +389,12 @@ public final class StackRun {
         return withDigest(withVolumes(spec), currentImage);
     }
 
-    private ServiceSpec withVolumes(ServiceSpec spec) {
+    /// The image of a planned spec, with the digest that earlier steps have found.
+public String imageOf(ServiceSpec spec) {
+return withDigest(spec, "").image();
+}
+
+private ServiceSpec withVolumes(ServiceSpec spec) {
         return AnonymousVolumes.withImageVolumes(
                 spec, imageVolumes.getOrDefault(spec.name(), spec.container().imageVolumes()));
     }
