@@ -1,5 +1,6 @@
 package belt.model.state;
 
+import belt.model.deploy.PendingSnapshot;
 import belt.model.ClusterRestore;
 import belt.model.MirrorLease;
 import belt.model.NodeVolumes;
@@ -38,6 +39,7 @@ public final class ResourceTypes {
                     AutoscalerCredentials.KIND,
                     BackupStatus.KIND,
                     ClusterRestore.KIND,
+                    DataSnapshot.KIND,
                     DeploymentPart.KIND,
                     DeploymentState.KIND,
                     DnsSettings.KIND,
@@ -65,6 +67,8 @@ public final class ResourceTypes {
                     OperationRecord.KIND,
                     PortUse.KIND,
  ProjectPreview.KIND,
+                    PendingSnapshot.KIND,
+PortUse.KIND,
                     ProxySettings.KIND,
                     RepositoryRequest.KIND,
                     RootSuccession.KIND,
