@@ -36,7 +36,10 @@ public enum Kind {
         CHECK_ACTIVE,
 
 /// Makes retained copies that show several volumes at one moment.
-SNAPSHOT
+SNAPSHOT,
+
+/// Deletes the volumes of a preview that match the name, with all of their copies. With an identity, only those of its data set.
+DELETE
 }
 
 /// @param identity the one that the volume must have

@@ -1,5 +1,6 @@
 package belt.store;
 
+import belt.model.state.ProjectPreview;
 import belt.model.AttachedContainer;
 import belt.model.Cluster;
 import belt.model.ClusterRestore;
@@ -150,7 +151,17 @@ public interface View {
         return find(ClusterRestore.KIND, ClusterRestore.NAME);
     }
 
-    /// The latest changes that somebody asked for, the oldest first.
+    /// The preview that has a stack's name.
+default Optional<ProjectPreview> preview(String stack) {
+return find(ProjectPreview.KIND, stack).filter(preview -> preview.state() != ProjectPreview.State.REMOVED);
+}
+
+/// Those whose names are reserved.
+default List<ProjectPreview> previews() {
+return resources(ProjectPreview.KIND).stream().flatMap(stored -> preview(stored.name()).stream()).toList();
+}
+
+/// The latest changes that somebody asked for, the oldest first.
     Collection<PastChange> history();
 
     /// The version of the last transaction.

@@ -1,5 +1,7 @@
 package belt.agent.image;
 
+import belt.model.image.BuildStream;
+
 import belt.agent.bind.ProjectFiles;
 import belt.agent.lock.KeyedLocks;
 import belt.api.ImageMessage;
@@ -241,7 +243,8 @@ public final class NodeImages {
         try {
             switch (order) {
                 case ImageMessage.PrepareImages images -> prepare(images);
-                case ImageMessage.KeepCopy copy ->
+                case ImageMessage.DropImage drop -> drop(drop, current.exchange().store());
+case ImageMessage.KeepCopy copy ->
                         current.copies()
                                 .keep(
                                         RegistryImage.find(copy.image()).orElseThrow(),
@@ -255,7 +258,29 @@ public final class NodeImages {
         }
     }
 
-    private void prepare(ImageMessage.PrepareImages order) throws InterruptedException {
+    /// @throws BeltException.Unreachable while the image, or the store, is in use
+private void drop(ImageMessage.DropImage order, ImageStore store) throws IOException, InterruptedException {
+for (String name : order.names()) {
+store.untag(name);
+}
+Instant before = order.addedBefore();
+boolean done = before == null || store.whileUnused(() -> {
+if (store.find(order.digest()).filter(image -> image.summary().tags().isEmpty() && !image.added().isAfter(before)).isEmpty()) {
+return true;
+}
+if (!removeFromEngine(order.digest())) {
+return false;
+}
+store.remove(order.digest());
+store.sweep();
+return true;
+});
+if (!done) {
+throw new BeltException.Unreachable(NodeImageProblem.UNAVAILABLE, "image " + order.digest() + " is in use");
+}
+}
+
+private void prepare(ImageMessage.PrepareImages order) throws InterruptedException {
         try {
             provide(order.image(), order.login());
         } catch (BeltException.Unreachable e) {
@@ -395,8 +420,9 @@ public final class NodeImages {
     private String adopt(String id) throws IOException, InterruptedException {
         ImageStore store = exchange().store();
         if (store.find(id).isPresent()) {
-            return id;
-        }
+// dates it again, so that it does not go with a preview that has built the same
+return store.add(id).digest();
+}
         try {
             Path known = engineRoot;
             Path root = known == null ? engine.images().folder() : known;

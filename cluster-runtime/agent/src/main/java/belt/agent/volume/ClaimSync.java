@@ -115,7 +115,7 @@ schedulePoll(disk);
         return new DiskOrder.Result(
                 order.id(),
                 switch (order.kind()) {
-                    case CHECK_UNUSED, RETIRE, DISCARD -> "";
+                    case CHECK_UNUSED, RETIRE, DISCARD, DELETE -> "";
                     case RESTAGE, REPLACE_PATH, CHECK_ACTIVE, SNAPSHOT ->
                             "this node has no engine, so it cannot store volumes";
                 });

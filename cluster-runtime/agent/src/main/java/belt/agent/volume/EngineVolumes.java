@@ -189,7 +189,8 @@ snapshots = new SnapshotOrders(catalog, storage, staging, copier, clock);
                 staging.replacePath(volume, identityOf(order));
                 yield true;
             }
-            case RETIRE -> {
+            case DELETE -> slowOrders.advance(order, () -> new PreviewVolumes(catalog, storage).delete(order));
+case RETIRE -> {
                 staging.retire(volume, order.identity());
                 yield true;
             }

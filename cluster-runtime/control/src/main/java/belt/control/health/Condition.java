@@ -1,5 +1,7 @@
 package belt.control.health;
 
+import belt.model.state.ProjectPreview;
+
 import belt.core.ShellWords;
 import belt.model.health.ClusterProblem;
 import belt.model.health.ProblemKind;
@@ -53,7 +55,12 @@ record Condition(
         return new Condition(kind, subject, owner, message, command, threshold, other);
     }
 
-    ClusterProblem.Key key() {
+    /// Nobody is to be called because a preview is broken.
+boolean concerns(ProjectPreview preview) {
+return owner.startsWith(preview.stack() + "_") || (kind == ProblemKind.DNS_FAILING && preview.holdings().hosts().contains(subject));
+}
+
+ClusterProblem.Key key() {
         return new ClusterProblem.Key(kind, subject);
     }
 

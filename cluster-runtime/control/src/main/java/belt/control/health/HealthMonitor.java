@@ -168,6 +168,7 @@ public final class HealthMonitor implements AutoCloseable {
             checkServices(view, now, found::add);
             checkDns(view, found::add);
             new RecoveryRules(view, now, found::add).check();
+view.previews().forEach(preview -> found.removeIf(condition -> condition.concerns(preview)));
             return true;
         });
         notifier.errors()

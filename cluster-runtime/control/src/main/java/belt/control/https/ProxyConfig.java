@@ -131,6 +131,7 @@ record ProxyConfig(
             // For idle gRPC streams. HAProxy 2.6 cannot set this for one route.
             lines.add("timeout client 1h");
         }
+        lines.addAll(access.frontendRules());
         if (lines.addAll(acl("sends_proxy src", settings.proxyProtocol()))) {
             lines.add("tcp-request connection expect-proxy layer4 if sends_proxy");
         }

@@ -1,5 +1,8 @@
 package belt.control.https;
 
+import belt.model.state.ProjectPreview;
+
+import belt.model.Network;
 import belt.control.ops.RouteChecks;
 import belt.model.FileKind;
 import belt.model.route.PasswordFile;
@@ -16,7 +19,8 @@ import org.slf4j.LoggerFactory;
 /// The parts of HAProxy's configuration that enforce a route's {@link Protection}.
 ///
 /// @param users by the name of the secret, without the secrets that are missing or invalid
-record RouteAccess(SortedMap<String, UserList> users) {
+/// @param closedSubnets those of the networks on which the proxy reaches closed previews
+record RouteAccess(SortedMap<String, UserList> users, List<String> closedSubnets) {
     private static final Logger LOG = LoggerFactory.getLogger(RouteAccess.class);
 
     /// @param id of the secret
@@ -29,8 +33,17 @@ record RouteAccess(SortedMap<String, UserList> users) {
                 .filter(name -> !name.isEmpty())
                 .distinct()
                 .forEach(name -> find(view, name).ifPresent(list -> users.put(name, list)));
-        return new RouteAccess(users);
-    }
+        return new RouteAccess(users, table.entries().stream()
+ .filter(entry -> view.preview(entry.spec().project()).filter(ProjectPreview::closed).isPresent())
+ .flatMap(entry -> view.network(entry.network()).stream())
+ .flatMap(network -> network.subnets().stream())
+ .map(Network.Subnet::range).distinct().sorted().toList());
+}
+
+/// The proxy's address on the network of a closed preview would lead that preview to every route.
+List<String> frontendRules() {
+return closedSubnets.stream().map(subnet -> "tcp-request connection reject if { dst " + subnet + " }").toList();
+}
 
     private static Optional<UserList> find(View view, String name) {
         try {

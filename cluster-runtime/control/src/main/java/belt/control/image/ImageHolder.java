@@ -1,5 +1,8 @@
 package belt.control.image;
 
+import java.util.HashSet;
+import java.util.Set;
+
 import belt.api.ImageMessage;
 import belt.control.dispatcher.NodeLink;
 import belt.control.slot.ImagePreparer;
@@ -41,7 +44,10 @@ final class ImageHolder {
     /// When it was last told to keep an image, by digest.
     final Map<String, Instant> ordered = new HashMap<>();
 
-    private final Map<String, ImageSummary> held = new HashMap<>();
+    /// The orders to drop an image that it has carried out, each with the number 0.
+final Set<ImageMessage.DropImage> dropped = new HashSet<>();
+
+private final Map<String, ImageSummary> held = new HashMap<>();
     private ImageMessage.ImageReport report =
             new ImageMessage.ImageReport("", 0, List.of(), List.of(), Map.of());
 
@@ -61,7 +67,8 @@ final class ImageHolder {
         latest.held().stream()
                 .filter(each -> ClusterImage.isDigest(each.digest()))
                 .forEach(each -> held.put(each.digest(), each));
-        incoming.keySet().retainAll(latest.fetching());
+        dropped.removeIf(order -> !held.containsKey(order.digest()));
+incoming.keySet().retainAll(latest.fetching());
         sent.keySet().removeIf(digest -> !held.containsKey(digest) && !hasCopy(digest));
     }
 

@@ -1,5 +1,7 @@
 package belt.control.image;
 
+import belt.model.state.ProjectPreview;
+
 import belt.api.ImageMessage;
 import belt.control.dispatcher.NodeLink;
 import belt.control.slot.ImagePreparer;
@@ -321,7 +323,9 @@ final class ImageRouting {
                         each.ordered.values().removeIf(at -> at.plus(ORDER_AGAIN).isBefore(now)));
         var catalog = new ImageCatalog(holders.values(), view);
         Set<String> wanted = catalog.wanted(now);
-        catalog.list().stream()
+var previews = new PreviewImages(view, holders.values(), catalog);
+view.resources(ProjectPreview.KIND).forEach(stored -> previews.drop(ProjectPreview.KIND.decode(stored), wanted));
+catalog.list().stream()
                 .map(ImageStatus::image)
                 .filter(image -> wanted.contains(image.digest()))
                 .forEach(image ->
@@ -345,7 +349,12 @@ final class ImageRouting {
         }
     }
 
-    /// See {@link ImageTracker#name}.
+    /// See {@link ImageTracker#drop}.
+boolean drop(View view, ProjectPreview preview) {
+return isComplete(view) && new PreviewImages(view, holders.values(), new ImageCatalog(holders.values(), view)).drop(preview, new HashSet<>());
+}
+
+/// See {@link ImageTracker#name}.
     boolean name(View view, ClusterImage image) {
         Optional<ImageSummary> named = find(view, image.pinned(""));
         if (named.filter(each -> each.digest().equals(image.digest())).isPresent()) {

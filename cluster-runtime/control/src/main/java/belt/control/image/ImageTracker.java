@@ -1,5 +1,7 @@
 package belt.control.image;
 
+import belt.model.state.ProjectPreview;
+
 import belt.api.ImageMessage;
 import belt.control.dispatcher.NodeLink;
 import belt.control.slot.ImagePreparer;
@@ -71,7 +73,14 @@ public final class ImageTracker implements ImagePreparer, AutoCloseable {
         return result.completeOnTimeout(false, QUERY_SECONDS, TimeUnit.SECONDS).join();
     }
 
-    /// Lets a node fetch the images of a service of which it has no task yet. Does not block.
+    /// Tells the nodes to delete the images that only a preview has used, and returns whether none of them has one left.
+public boolean drop(ProjectPreview preview) {
+var result = new CompletableFuture<Boolean>();
+inbox.add(view -> result.complete(routing.drop(view, preview)));
+return result.completeOnTimeout(false, QUERY_SECONDS, TimeUnit.SECONDS).join();
+}
+
+/// Lets a node fetch the images of a service of which it has no task yet. Does not block.
     public void lend(NodeId node, ServiceSpec spec) {
         inbox.add(_ -> routing.lend(node, spec));
     }

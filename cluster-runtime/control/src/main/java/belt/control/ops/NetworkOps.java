@@ -1,5 +1,7 @@
 package belt.control.ops;
 
+import java.util.ArrayList;
+
 import belt.control.allocator.IngressNetwork;
 import belt.control.allocator.NetworkAllocator;
 import belt.core.Deadline;
@@ -51,8 +53,10 @@ public final class NetworkOps {
                 .ifPresent(ingress -> commit.of(new Action.PutNetwork(ingress, 0)));
         String id = RandomId.next();
         while (true) {
-            Network network = store.read(view -> allocated(view, id, spec));
-            if (commit.of(new Action.PutNetwork(network, 0)) instanceof TxResult.Committed) {
+            var actions = new ArrayList<>(store.read(view -> new PreviewChecks(view).admit(spec)));
+Network network = store.read(view -> allocated(view, id, spec));
+actions.addFirst(new Action.PutNetwork(network, 0));
+if (commit.of(actions.toArray(Action[]::new)) instanceof TxResult.Committed) {
                 return store.read(view -> view.network(id)).orElse(network);
             }
             // another network was stored in the meantime: the next attempt avoids its subnets, or

@@ -286,9 +286,13 @@ public final class ServiceOps {
     }
 
     private boolean isCommitted(Service service, long version, boolean releasesClaims) {
-        boolean stored =
-                commit.of(store.read(view -> storing(view, service, version, releasesClaims)))
-                        instanceof TxResult.Committed;
+String stack = service.spec().project();
+boolean stored;
+long preview;
+do {
+preview = previewVersion(stack);
+stored = commit.of(store.read(view -> storing(view, service, version, releasesClaims))) instanceof TxResult.Committed;
+} while (!stored && preview != previewVersion(stack));
         if (!stored) {
             store.read(view -> {
                 checkReferences(view, service.id(), service.spec());
@@ -298,7 +302,11 @@ public final class ServiceOps {
         return stored;
     }
 
-    private Service fitting(View view, Service service) {
+    private long previewVersion(String stack) {
+return store.read(view -> new PreviewChecks(view).version(stack));
+}
+
+private Service fitting(View view, Service service) {
         capacity.check(view, service.spec());
         return service;
     }
@@ -322,7 +330,7 @@ public final class ServiceOps {
     }
 
     /// The transaction that stores the service unless something that it refers to was removed since it was checked.
-    private static Action[] storing(
+    private Action[] storing(
             View view, Service service, long version, boolean releasesClaims) {
         var actions = new ArrayList<Action>();
         actions.add(new Action.PutService(service, version));
@@ -334,7 +342,8 @@ public final class ServiceOps {
         if (!networks.isEmpty()) {
             actions.add(new Action.RequireNetworks(networks));
         }
-        actions.addAll(PortUses.record(view, service));
+        actions.addAll(new PreviewChecks(view).admit(service, clock.instant()));
+actions.addAll(PortUses.record(view, service));
         actions.addAll(new ValueHistories(view).noting(service));
         actions.addAll(ServiceClaims.created(view, service));
         List<Action.RemoveClaim> released =
@@ -346,14 +355,20 @@ public final class ServiceOps {
 
     /// Removes a service; its tasks stop soon after.
     public void remove(ServiceId id) {
-        if (store.read(view -> view.service(id)).isEmpty()) {
-            throw SwarmTexts.serviceNotFound(id.value());
-        }
-        var actions = new ArrayList<Action>(List.of(new Action.RemoveService(id)));
-        actions.addAll(store.read(view -> RepositoryRequests.removedWith(view, id)));
+Service service = store.read(view -> view.service(id)).orElseThrow(() -> SwarmTexts.serviceNotFound(id.value()));
+String stack = service.spec().project();
+long preview;
+do {
+preview = previewVersion(stack);
+} while (commit.of(store.read(view -> removing(view, service))) instanceof TxResult.Conflict && preview != previewVersion(stack));
+}
 
-        commit.of(actions.toArray(Action[]::new));
-    }
+private Action[] removing(View view, Service service) {
+var actions = new ArrayList<Action>(List.of(new Action.RemoveService(service.id())));
+actions.addAll(RepositoryRequests.removedWith(view, service.id()));
+actions.addAll(new PreviewChecks(view).removing(service, clock.instant()));
+return actions.toArray(Action[]::new);
+}
 
     /// Deletes the records of tasks that are stopping, without waiting for them to end.
     public void deleteTasks(List<Long> numbers) {

@@ -43,7 +43,8 @@ public enum ControlProblem implements ProblemCode {
     ROUTE_TAKEN(
             "control.route-taken",
             "Choose a different host name or path, or remove the route from the other service"),
-    NO_CLUSTER("control.no-cluster", "Create a cluster first: belt docker swarm init"),
+    PREVIEW_RULE("control.preview-rule", "Follow the rules for previews: belt help previews"),
+NO_CLUSTER("control.no-cluster", "Create a cluster first: belt docker swarm init"),
     BAD_CONSTRAINT(
             "control.bad-constraint",
             "Write each constraint as KEY==VALUE or KEY!=VALUE, such as node.labels.zone==a"),

@@ -52,7 +52,12 @@ public record StoredSecrets(View view, String project) {
                         StandardCharsets.UTF_8));
     }
 
-    static DataKey key(View view) {
+    /// The content of a secret or config with its references in place.
+public static Bytes unresolved(View view, StoredFile file) {
+return key(view).open(file.sealed(), file.id());
+}
+
+static DataKey key(View view) {
         return DataKey.of(Objects.requireNonNull(view.cluster()).dataKey());
     }
 
@@ -73,7 +78,7 @@ public record StoredSecrets(View view, String project) {
     ///
     /// @throws BeltException.InvalidInput if it refers to a stored secret that is missing, or belongs to another project
     public static Bytes content(View view, ServiceSpec service, StoredFile file) {
-        Bytes content = key(view).open(file.sealed(), file.id());
+        Bytes content = unresolved(view, file);
         List<String> names = SecretReferences.inFile(file.labels());
         if (names.isEmpty()) {
             return content;

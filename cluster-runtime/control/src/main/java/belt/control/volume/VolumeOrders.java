@@ -1,5 +1,7 @@
 package belt.control.volume;
 
+import belt.model.state.ProjectPreview;
+
 import belt.model.deploy.PendingSnapshot;
 import belt.model.ResourceType;
 import java.util.stream.Stream;
@@ -33,6 +35,9 @@ public final class VolumeOrders {
 
     /// The nodes that have to report after a resource was written.
 public static Set<NodeId> awaitedBy(StoredResource resource) {
+if (resource.kind().equals(ProjectPreview.KIND.name())) {
+return PreviewDisks.awaitedBy(ProjectPreview.KIND.decode(resource));
+}
         List<DiskOrder> orders = List.of();
         if (resource.kind().equals(VolumeHandover.KIND.name())) {
             orders = VolumeHandover.KIND.decode(resource).openOrders();

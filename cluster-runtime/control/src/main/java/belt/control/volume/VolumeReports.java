@@ -55,6 +55,7 @@ public final class VolumeReports {
         NodeVolumes held = report.volumes();
         var actions = new ArrayList<>(VolumeOrders.storing(view, node, report.results()));
 actions.addAll(SnapshotCopies.afterReport(view, node, held));
+actions.addAll(PreviewDisks.storing(view, node, report.results()));
         if (!view.find(NodeVolumes.KIND, node.value()).equals(Optional.of(held))) {
             actions.add(
                     new Action.PutResource(
@@ -136,7 +137,7 @@ actions.addAll(SnapshotCopies.afterReport(view, node, held));
             }
         }
         return new VolumeMessage.VolumeClaims(
-                report.number(), stored, claims, conflicts, VolumeOrders.open(view, node), SnapshotCopies.wantedOn(view, node));
+                report.number(), stored, claims, conflicts, Stream.concat(VolumeOrders.open(view, node).stream(), PreviewDisks.open(view, node)).toList(), SnapshotCopies.wantedOn(view, node));
     }
 
     /// The nodes that have to report again after a change of a claim. A hold concerns none.

@@ -1,5 +1,8 @@
 package belt.daemon.api;
 
+import belt.control.project.PreviewOps;
+import belt.model.state.PreviewRequest;
+
 import belt.control.deploy.DeploymentOps;
 import belt.control.image.ImagePlatforms;
 import belt.control.ops.ClaimOps;
@@ -98,7 +101,8 @@ public final class DaemonControl implements ClusterControl {
     private final TicketOps tickets;
     private final ClaimOps claims;
     private final HandoverOps handovers;
-    private final OperatorOps operators;
+    private final PreviewOps projectPreviews;
+private final OperatorOps operators;
     private final FileOps files;
     private final ResourceOps resources;
     private final MirrorOps mirror;
@@ -118,7 +122,8 @@ public final class DaemonControl implements ClusterControl {
         this.tickets = new TicketOps(role.raft());
         this.claims = new ClaimOps(role.store(), role.raft());
         this.handovers = new HandoverOps(role.store(), role.raft(), role.clock());
-        this.operators = new OperatorOps(role.store(), role.raft(), role.clock());
+        this.projectPreviews = new PreviewOps(role.store(), role.raft(), role.clock());
+this.operators = new OperatorOps(role.store(), role.raft(), role.clock());
         this.files = new FileOps(role.store(), role.raft());
         this.resources = new ResourceOps(role.store(), role.raft());
         this.mirror = new MirrorOps(role.store(), role.raft(), role.clock());
@@ -395,7 +400,22 @@ public final class DaemonControl implements ClusterControl {
     }
 
     @Override
-    public void removeTicket(String id) {
+public void openPreview(PreviewRequest request) {
+projectPreviews.open(request, ChangeAuthor.current().orElseThrow());
+}
+
+@Override
+public void extendPreview(String id, Duration lifetime) {
+projectPreviews.extend(id, lifetime);
+}
+
+@Override
+public void removePreview(String id) {
+projectPreviews.remove(id);
+}
+
+@Override
+public void removeTicket(String id) {
         tickets.remove(id);
     }
 

@@ -1,5 +1,7 @@
 package belt.daemon.membership;
 
+import belt.control.project.ProjectPreviews;
+
 import belt.api.KernelMessage;
 import belt.api.Message;
 import belt.api.RoleMessage;
@@ -53,7 +55,8 @@ public final class LeaderRole implements AutoCloseable {
     private final ExecutorService deploying =
             Executors.newThreadPerTaskExecutor(Thread.ofVirtual().name("deployment").factory());
     private final Deployments deployments;
-    private final Dispatcher dispatcher;
+    private final ProjectPreviews previews;
+private final Dispatcher dispatcher;
     private final Roles roles;
     private final LogBroker logs = new LogBroker();
     private final QueryBroker queries = new QueryBroker();
@@ -96,7 +99,8 @@ public final class LeaderRole implements AutoCloseable {
                         new LeaderSessions(images, volumes, queries),
                         clock,
                         deploying);
-        this.dispatcher = new Dispatcher(store, proposer, managers, logs, dispatching, clock);
+        this.previews = new ProjectPreviews(store, proposer, services, images::drop, clock, deploying);
+this.dispatcher = new Dispatcher(store, proposer, managers, logs, dispatching, clock);
         this.attachments = new NodeAttachments(store, proposer);
         this.roles = new Roles(store, proposer, membership, self);
         this.backups = new BackupOps(store, proposer);
@@ -118,7 +122,7 @@ public final class LeaderRole implements AutoCloseable {
     public void start() {
         dispatcher.watchManagers(this::isUnreachable);
         dispatcher.start();
-        loops.start(deployments.driver());
+        loops.start(deployments.driver(), previews.driver());
         roles.start();
         push.start();
         https.start();

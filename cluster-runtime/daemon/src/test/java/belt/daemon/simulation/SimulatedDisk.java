@@ -167,7 +167,7 @@ final class SimulatedDisk implements LocalVolumes {
                 }
             }
             case DISCARD -> staged.remove(identity);
-            case CHECK_ACTIVE, SNAPSHOT -> throw new AssertionError(order);
+            case CHECK_ACTIVE, SNAPSHOT, DELETE -> throw new AssertionError(order);
         }
         return true;
     }

@@ -1,5 +1,7 @@
 package belt.http.swarm;
 
+import belt.http.swarm.service.ProjectPreviewsApi;
+
 import belt.http.swarm.service.SnapshotCostsApi;
 import belt.core.LoopWork;
 import belt.http.relay.Engine;
@@ -139,6 +141,7 @@ new SnapshotCostsApi(gate).addTo(router);
         new ClusterUsageApi(gate).addTo(router);
         new ClaimsApi(gate).addTo(router);
         new HandoversApi(gate).addTo(router);
+new ProjectPreviewsApi(gate).addTo(router);
         new VolumeBackupsApi(gate).addTo(router);
         new HistoryApi(gate).addTo(router);
         new ProblemsApi(gate).addTo(router);

@@ -8,7 +8,10 @@ import org.jspecify.annotations.Nullable;
 /// @param spec null if nothing of it may run there
 /// @param dropped what it has lost, each as a noun phrase such as `the published port 80/tcp`; empty if it needed no change
 public record Confined<T>(@Nullable T spec, List<String> dropped) {
-    public Confined {
+    /// Precedes the name of a volume that the preview has replaced with one of its own.
+public static final String SHARED_VOLUME = "the shared volume ";
+
+public Confined {
         dropped = List.copyOf(dropped);
     }
 }

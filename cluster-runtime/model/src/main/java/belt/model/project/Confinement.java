@@ -41,7 +41,7 @@ public record Confinement(String stack, String source, boolean closed) {
                 : stack + "_shared-" + plain;
     }
 
-    /// The caller creates the networks that the result names, each under its {@link #ownName}. Secrets and configs keep their names.
+    /// The caller creates the networks that the result names, and gives the project's secrets and configs their {@link #ownName}s.
     ///
     /// @param spec with its networks by name, and its bind mounts already planned
     public Confined<ServiceSpec> confine(ServiceSpec spec) {
@@ -67,7 +67,7 @@ public record Confinement(String stack, String source, boolean closed) {
         if (closed && !spec.internal()) {
             dropped.add("outbound traffic");
         }
-        if (closed && spec.attachable()) {
+        if (spec.attachable()) {
             dropped.add("standalone containers");
         }
         return new Confined<>(
@@ -77,7 +77,7 @@ public record Confinement(String stack, String source, boolean closed) {
                         free.driver(),
                         free.driverOptions(),
                         closed || spec.internal(),
-                        !closed && spec.attachable(),
+                        /* attachable= */ false,
                         /* ingress= */ false,
                         free.ipv6(),
                         free.ipamDriver(),

@@ -1,5 +1,6 @@
 package belt.model.project;
 
+import belt.model.PrivatePort;
 import belt.core.ClaimLabel;
 import belt.core.StackLabel;
 import belt.core.Words;
@@ -36,7 +37,10 @@ final class ServiceConfinement {
             Pattern.compile(
                     "(CAP_)?(AUDIT_WRITE|CHOWN|DAC_OVERRIDE|FOWNER|FSETID|KILL|MKNOD|NET_BIND_SERVICE|NET_RAW|SETFCAP|SETGID|SETPCAP|SETUID|SYS_CHROOT|IPC_LOCK|SYS_NICE|SYS_RESOURCE)");
 
-    /// A volume cannot be mounted in place of a file.
+    /// These proxies find services by their labels, and would send the source's visitors to the preview.
+private static final Pattern PROXY_LABEL = Pattern.compile("(traefik|caddy(_\\d+)?)(\\..*)?");
+
+/// A volume cannot be mounted in place of a file.
     private static final Pattern FILE = Pattern.compile(".*/[^/]+\\.[A-Za-z][A-Za-z0-9]*");
 
     private final Confinement preview;
@@ -53,7 +57,7 @@ final class ServiceConfinement {
         if (ban.isPresent()) {
             return new Confined<>(null, List.of(ban.get()));
         }
-        ServiceSpec spec = withOwnNetworks(withOwnData(original));
+        ServiceSpec spec = withoutProxyLabels(withOwnNetworks(withOwnData(original)));
         if (preview.closed()) {
             spec = withoutPrivileges(withoutEntrances(withLocalLog(spec)));
         }
@@ -125,11 +129,10 @@ final class ServiceConfinement {
             if (mounts.stream().map(Mount::source).anyMatch(each -> isSame(each, filled))) {
                 kept.add(name);
             }
-            if (!kept.contains(claim) && !ProjectMount.isNodePath(claim)) {
-                dropped.add("the shared volume " + claim);
-            } else if (!kept.contains(claim) && dropped.isEmpty()) {
-                dropped.add("the claim " + claim);
-            }
+boolean replacedPath = ProjectMount.isNodePath(claim) && !dropped.isEmpty();
+if (!kept.contains(claim) && !replacedPath) {
+dropped.add(Confined.SHARED_VOLUME + claim);
+}
         }
         return kept;
     }
@@ -179,7 +182,7 @@ final class ServiceConfinement {
         String name = ownVolume(mount.source());
         if (!name.equals(mount.source())
                 || !preview.stack().equals(options.labels().get(StackLabel.NAME))) {
-            dropped.add("the shared volume " + mount.source());
+            dropped.add(Confined.SHARED_VOLUME + mount.source());
         }
         return Optional.of(
                 mount.withSource(name)
@@ -248,7 +251,19 @@ final class ServiceConfinement {
         return attached.changeContainer(container -> container.networkService(""));
     }
 
-    private ServiceSpec withLocalLog(ServiceSpec spec) {
+    private ServiceSpec withoutProxyLabels(ServiceSpec spec) {
+return spec.withLabels(withoutProxyLabels(spec.labels())).changeContainer(container -> container.labels(withoutProxyLabels(spec.container().labels())));
+}
+
+private Map<String, String> withoutProxyLabels(Map<String, String> labels) {
+var kept = new HashMap<>(labels);
+if (kept.keySet().removeIf(PROXY_LABEL.asMatchPredicate())) {
+dropped.add("the labels for Traefik or Caddy");
+}
+return kept;
+}
+
+private ServiceSpec withLocalLog(ServiceSpec spec) {
         LogDriver log = spec.task().logDriverOrDefault();
         if (LOCAL_LOGS.contains(log.name())) {
             return spec;
@@ -258,16 +273,8 @@ final class ServiceConfinement {
     }
 
     private ServiceSpec withoutEntrances(ServiceSpec spec) {
-        spec.ports()
-                .forEach(port ->
-                        dropped.add(
-                                "the published port %d/%s"
-                                        .formatted(port.target(), Words.lower(port.protocol()))));
-        spec.privatePorts()
-                .forEach(port ->
-                        dropped.add(
-                                "the published port %d/%s"
-                                        .formatted(port.target(), Words.lower(port.protocol()))));
+Stream.concat(spec.ports().stream().map(port -> PrivatePort.of("", port)), spec.privatePorts().stream())
+.forEach(port -> dropped.add("the published port %d/%s".formatted(port.target(), Words.lower(port.protocol()))));
         var labels = new HashMap<>(spec.labels());
         for (String label : new TreeSet<>(labels.keySet())) {
             if (label.startsWith(Route.PREFIX) && label.endsWith(".host")) {

@@ -1,5 +1,7 @@
 package belt.model.state;
 
+import belt.model.backup.VolumeSnapshot;
+import belt.model.Node;
 import belt.core.Durations;
 import belt.core.Sha256;
 import belt.model.NodeId;
@@ -19,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param failure why it has failed to become ready; null if it has not
 /// @param seeds one for each claimed volume of the source; empty without `data`
-/// @param notes what the leader has left out of the source's secrets and release, a sentence each
+/// @param notes what the leader has left out of the source's secrets and release, a sentence each. From `LINGERING` on, what remains of it
 public record ProjectPreview(
         PreviewRequest request,
         Origin origin,
@@ -43,6 +45,8 @@ public record ProjectPreview(
 
     /// How many a cluster has at a time.
     public static final int MAX_PREVIEWS = 20;
+
+    public static final int MAX_NOTES = 100;
 
     /// From its opening, including all extensions.
     public static final Duration MAX_LIFETIME = Duration.ofDays(30);
@@ -100,8 +104,21 @@ public record ProjectPreview(
             tried = List.copyOf(tried);
         }
 
-        public boolean isEmpty() {
-            return snapshot.isEmpty();
+        public static Seed empty(String volume, String source, String reason) {
+return new Seed(volume, source, "", null, reason, "", List.of(), false);
+}
+
+public Seed from(VolumeSnapshot other) {
+return new Seed(volume, source, other.id(), other.time(), "", handover, tried, false);
+}
+
+public Seed trying(String id, NodeId node) {
+List<NodeId> all = Stream.concat(tried.stream(), Stream.of(node)).toList();
+return new Seed(volume, source, snapshot, takenAt, reason, id, all, false);
+}
+
+public boolean isEmpty() {
+return snapshot.isEmpty();
         }
 
         public String shortId() {
@@ -117,17 +134,19 @@ public record ProjectPreview(
     ///
     /// @param volumes a name may contain the template `{{.Task.Slot}}`
     /// @param hosts of its routes
-    /// @param repositories of the cluster images that were built or uploaded for it
+    /// @param images the latest built or uploaded images of its services, which may be the source's
     /// @param disks the nodes that may have its volumes
     public record Holdings(
-            List<String> volumes, List<String> hosts, List<String> repositories, List<Disk> disks) {
-        public static final Holdings NONE =
+            List<String> volumes, List<String> hosts, List<String> images, List<Disk> disks) {
+        private static final int MAX_IMAGES = 200;
+
+public static final Holdings NONE =
                 new Holdings(List.of(), List.of(), List.of(), List.of());
 
         public Holdings {
             volumes = List.copyOf(volumes);
             hosts = List.copyOf(hosts);
-            repositories = List.copyOf(repositories);
+            images = List.copyOf(images);
             disks = List.copyOf(disks);
         }
 
@@ -138,12 +157,12 @@ public record ProjectPreview(
         public Holdings adding(
                 Collection<String> moreVolumes,
                 Collection<String> moreHosts,
-                Collection<String> moreRepositories) {
-            return new Holdings(
+                Collection<String> moreImages) {
+List<String> all = union(images, moreImages);
+return new Holdings(
                     union(volumes, moreVolumes),
                     union(hosts, moreHosts),
-                    union(repositories, moreRepositories),
-                    disks);
+                    all.subList(Math.max(0, all.size() - MAX_IMAGES), all.size()), disks);
         }
 
         public Holdings addingNodes(Stream<NodeId> nodes) {
@@ -156,11 +175,16 @@ public record ProjectPreview(
                             .toList());
         }
 
-        public Holdings withDisks(List<Disk> other) {
-            return new Holdings(volumes, hosts, repositories, other);
+        /// With this in place of what was known about its node.
+public Holdings with(Disk changed) {
+return withDisks(disks.stream().map(disk -> disk.node().equals(changed.node()) ? changed : disk).toList());
+}
+
+private Holdings withDisks(List<Disk> other) {
+            return new Holdings(volumes, hosts, images, other);
         }
 
-        public Optional<Disk> findDisk(NodeId node) {
+        private Optional<Disk> findDisk(NodeId node) {
             return disks.stream().filter(disk -> disk.node().equals(node)).findFirst();
         }
 
@@ -198,7 +222,11 @@ public record ProjectPreview(
                 Holdings.NONE);
     }
 
-    /// Why no preview can live that long.
+    public static boolean isKnownTo(Node node) {
+return node.description().features().contains(FEATURE);
+}
+
+/// Why no preview can live that long.
     public static Optional<String> findFault(Duration lifetime) {
         return lifetime.isPositive() && lifetime.compareTo(MAX_LIFETIME) <= 0
                 ? Optional.empty()
@@ -265,8 +293,7 @@ public record ProjectPreview(
 
     /// One that is only reserved has nothing to remove.
     public ProjectPreview ending(Instant now) {
-        return with(new Times(times.opened, times.expires, times.seeded, times.ready, now))
-                .in(state == State.RESERVED ? State.REMOVED : State.REMOVING);
+        return with(new Times(times.opened, times.expires, times.seeded, times.ready, now)).withNotes(List.of()).in(state == State.RESERVED ? State.REMOVED : State.REMOVING);
     }
 
     public ProjectPreview expiringAt(Instant other) {

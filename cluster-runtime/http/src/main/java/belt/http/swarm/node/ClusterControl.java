@@ -1,5 +1,7 @@
 package belt.http.swarm.node;
 
+import belt.model.state.PreviewRequest;
+
 import belt.core.Bytes;
 import belt.core.Secret;
 import belt.model.AccessEvent;
@@ -218,7 +220,16 @@ public interface ClusterControl {
 
     void signalHandover(String id, VolumeHandover.Signal signal);
 
-    /// Revokes a join ticket; has no effect if there is none.
+    /// Has no effect if the request is repeated.
+void openPreview(PreviewRequest request);
+
+/// @param id that of its request
+void extendPreview(String id, Duration lifetime);
+
+/// Has no effect if the removal has begun, or no preview has this request's ID.
+void removePreview(String id);
+
+/// Revokes a join ticket; has no effect if there is none.
     void removeTicket(String id);
 
     /// Adds an operator's certificate; has no effect if it is known.

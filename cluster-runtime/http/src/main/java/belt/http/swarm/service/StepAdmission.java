@@ -130,8 +130,12 @@ case DeploymentStep.PlaceClaim(var volume) -> ClaimsApi.requireName(volume);
                     ReleaseCheck.check(store, role(), stack, releases);
                 }
             }
-            case BeginAdoption _, OrderNode _, CommitAdoption _, FinishAdoption _, UndoAdoption _ ->
-                    role().require(Level.ADMIN, "adopting project " + stack);
+            case BeginAdoption _, OrderNode _, CommitAdoption _, FinishAdoption _, UndoAdoption _ -> {
+role().require(Level.ADMIN, "adopting project " + stack);
+if (store.read(view -> view.preview(stack)).isPresent()) {
+throw ApiError.badRequest("the preview " + stack + " cannot adopt containers");
+}
+}
             case Await(var expectations, _) when expectations.isEmpty() ->
                     throw ApiError.badRequest("a step waits for nothing");
             case SkipUnlessReplaced(_, int steps) when steps < 0 ->

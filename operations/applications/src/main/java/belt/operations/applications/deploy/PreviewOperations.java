@@ -55,7 +55,6 @@ public record PreviewOperations(Apis apis, Polling polling, Convergence converge
                         "has its data",
                         each -> each.state() != State.RESERVED && each.state() != State.SEEDING,
                         progress);
-        LeaderReports reports = convergence.reports().get();
         if (preview.state() == State.STARTING) {
             preview =
                     await(opened, "has started", each -> each.state() != State.STARTING, progress);
@@ -63,7 +62,7 @@ public record PreviewOperations(Apis apis, Polling polling, Convergence converge
         Failure failure = preview.failure();
         if (failure != null) {
             progress.failed(opened.stack(), failure.message());
-            reports.requireSuccess(new Report(Report.Stage.FAILED, false, List.of(), failure));
+            convergence.reports().get().requireSuccess(new Report(Report.Stage.FAILED, false, List.of(), failure));
         }
         if (preview.isEnding()) {
             throw new BeltException.Conflict(
@@ -76,7 +75,7 @@ public record PreviewOperations(Apis apis, Polling polling, Convergence converge
 
     /// Removes a preview, and waits for all that can be removed now.
     ///
-    /// @return the volumes' whereabouts on each node that has not deleted them yet, as sentences; empty if nothing is left
+    /// @return what the leader has yet to remove, a sentence each; empty if nothing is left
     public List<String> remove(PreviewRequest opened, Progress progress)
             throws InterruptedException {
         repeat("the leader has begun the removal", client -> client.remove(opened));
@@ -98,26 +97,8 @@ public record PreviewOperations(Apis apis, Polling polling, Convergence converge
             return List.of();
         }
         progress.done(opened.stack(), describe(preview));
-        if (preview.state() == State.REMOVED) {
-            return List.of();
-        }
-        Map<String, String> hostnames =
-                apis.recentManager().nodes().list().stream()
-                        .collect(Collectors.toMap(NodeSummary::id, NodeSummary::hostname));
-        return preview.holdings().disks().stream()
-                .filter(disk -> disk.stage() != ProjectPreview.Disk.Stage.CLEAN)
-                .map(disk ->
-                        "node %s still has volumes of preview %s, %s"
-                                .formatted(
-                                        hostnames.getOrDefault(
-                                                disk.node().value(), disk.node().value()),
-                                        opened.stack(),
-                                        disk.problem().isEmpty()
-                                                ? "and deletes them when it is up and upgraded"
-                                                : "and keeps trying to delete them: "
-                                                        + disk.problem()))
-                .toList();
-    }
+return preview.notes();
+}
 
     private ProjectPreview await(
             PreviewRequest opened,
