@@ -1,5 +1,13 @@
 package belt.client;
 
+import java.util.Collection;
+import java.util.stream.Collectors;
+import belt.model.SnapshotCost;
+
+import belt.model.state.DataSnapshot;
+import belt.model.TypedResource;
+import java.util.Comparator;
+import java.util.List;
 import belt.core.BeltException;
 import belt.core.ByteSize;
 import belt.core.codec.RecordCodec;
@@ -71,7 +79,22 @@ public final class DeploymentClient {
         api.post(PATH + "/" + ApiRequests.word(id) + "/cancel");
     }
 
-    public void await(WaitRequest request, Consumer<Report> reports) {
+    /// The snapshots that the deployments of a stack have taken, the oldest first. Each has its deployment's ID as its name.
+    public List<TypedResource<DataSnapshot>> snapshots(String stack) {
+        return new ResourceClient(api)
+                .list(DataSnapshot.KIND).stream()
+                        .filter(each -> each.value().stack().equals(stack))
+                        .sorted(Comparator.comparingLong(each -> each.value().order()))
+                        .toList();
+    }
+
+    /// What snapshots of claimed volumes would take. Omits the volumes whose nodes do not answer.
+public List<SnapshotCost> snapshotCosts(Collection<String> volumes) {
+return api.getList("/belt/v1/snapshot-costs?" + volumes.stream().map(each -> "volume=" + ApiRequests.word(each)).collect(Collectors.joining("&")))
+.stream().map(each -> api.payload(SnapshotCost.class, each)).toList();
+}
+
+public void await(WaitRequest request, Consumer<Report> reports) {
         read(
                 "/belt/v1/waits?request="
                         + Base64.getUrlEncoder()

@@ -7,6 +7,7 @@ import belt.model.state.PreviewRequest;
 import belt.operations.applications.stack.planner.PreviewStack;
 import belt.model.state.ProjectPreview;
 import belt.operations.applications.compose.StoredNames;
+import belt.cli.command.stack.DeployRun;
 
 import belt.cli.command.Call;
 import belt.cli.command.Globals;
@@ -76,7 +77,7 @@ final class DeployOptions {
     record Planned(Application application, ProjectPlan project) {}
 
     Spec addTo(Spec spec) {
-        return spec.options(noDeps, build, pull, quietPull, removeOrphans, registryAuth);
+        return spec.options(noDeps, build, pull, quietPull, removeOrphans, registryAuth, DeployRun.NO_SNAPSHOT);
     }
 
     /// Ignores `BELT_NO_BUILD`, which tells the launcher not to build belt itself.

@@ -1,5 +1,8 @@
 package belt.http.swarm;
 
+import belt.http.swarm.service.ProjectPreviewsApi;
+
+import belt.http.swarm.service.SnapshotCostsApi;
 import belt.core.LoopWork;
 import belt.http.relay.Engine;
 import belt.http.relay.LeaderForwarder;
@@ -112,6 +115,7 @@ public final class SwarmRoutes {
         new UpgradesApi(gate).addTo(router);
         new ServicesApi(gate, new RandomName(new SecureRandom())).addTo(router);
         new DeploymentsApi(gate).addTo(router);
+new SnapshotCostsApi(gate).addTo(router);
         new TasksApi(gate).addTo(router);
         new TaskForwardApi(local).addTo(router);
         new NodeRelayApi(gate).addTo(router);
@@ -137,6 +141,7 @@ public final class SwarmRoutes {
         new ClusterUsageApi(gate).addTo(router);
         new ClaimsApi(gate).addTo(router);
         new HandoversApi(gate).addTo(router);
+new ProjectPreviewsApi(gate).addTo(router);
         new VolumeBackupsApi(gate).addTo(router);
         new HistoryApi(gate).addTo(router);
         new ProblemsApi(gate).addTo(router);
