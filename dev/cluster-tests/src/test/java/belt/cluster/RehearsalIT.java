@@ -123,7 +123,7 @@ class RehearsalIT extends SharedCluster {
 
     private void previewWithoutData(SoftAssertions softly) {
         sh.ok(BAD_RELEASE + UP + " --preview=empty");
-        softly.assertThat(sh.ok("visit preview-empty.www.shop.test/order/eve")).isEqualTo("1 200");
+        softly.assertThat(sh.ok("visit shop-empty.preview.www.shop.test/order/eve")).isEqualTo("1 200");
         softly.assertThat(sh.ok("visit www.shop.test/")).isEqualTo(ORDERS + " 200");
         sh.ok("belt compose -p shop-empty down -y --accept-risk data-loss");
         softly.assertThat(sh.ok("belt stack ls -q")).isEqualTo("shop");
@@ -150,7 +150,7 @@ class RehearsalIT extends SharedCluster {
     }
 
     private void previewWithData(SoftAssertions softly) throws InterruptedException {
-        String host = "preview-copy.www.shop.test";
+        String host = "shop-copy.preview.www.shop.test";
         String visit = "visit " + host + "/%s -u preview:a-long-example";
         sh.ok("checkout; BELT_PREVIEW_PASSWORD=a-long-example " + UP + " --preview=copy --data-from shop");
         softly.assertThat(sh.ok("visit " + host + "/")).endsWith(" 401");
@@ -162,7 +162,7 @@ class RehearsalIT extends SharedCluster {
         String open =
                 sh.ok(
                         """
-                        echo 127.0.0.1:8000 downloads.test:80 198.51.100.1:80 shop_web:8000 \\
+                        echo 127.0.0.1:8000 downloads.test:80 198.51.100.1:80 \\
                             "$(inside shop db hostname -i | cut -d' ' -f1):5432"
                         """);
         String node = " %1$s:80 %1$s:8000".formatted(sh.ok("belt ip node1"));
@@ -174,10 +174,10 @@ class RehearsalIT extends SharedCluster {
 
     private void expire(SoftAssertions softly) throws InterruptedException {
         softly.assertThat(sh.ok("remains shop-copy")).contains("shop-copy_data", "shop-copy_web");
-        sh.ok(UP + " --preview=copy --data-from shop --expires 20s");
+        sh.ok(UP + " --preview=copy --data-from shop --expires 40s");
         sh.await("remains shop-copy", "found:");
-        sh.await("visit preview-copy.www.shop.test/", ".*404");
-        Operator.eventually("no DNS record", () -> !hasRecord("preview-copy.www.shop.test"));
+        sh.await("visit shop-copy.preview.www.shop.test/", ".*404");
+        Operator.eventually("no DNS record", () -> !hasRecord("shop-copy.preview.www.shop.test"));
         softly.assertThat(sh.ok("visit www.shop.test/")).isEqualTo(ORDERS + " 200");
     }
 

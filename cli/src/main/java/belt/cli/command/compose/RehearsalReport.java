@@ -51,7 +51,7 @@ final class RehearsalReport {
     static String describe(ProjectPreview.Seed seed, Instant now) {
         Instant taken = seed.takenAt();
         return taken == null
-                ? "%s is empty (%s)".formatted(seed.source(), seed.reason())
+                ? "%s starts empty: %s".formatted(seed.volume(), seed.reason())
                 : "%s is %s old (snapshot %s)".formatted(seed.source(), Durations.text(Duration.ofSeconds(Math.max(1, Duration.between(taken, now).toSeconds()))), seed.shortId());
     }
 

@@ -125,22 +125,12 @@ final class RehearsalRun {
         requireData(ready);
     }
 
-    /// A migration passes on a database that is empty because it has no backup. The deployment itself fills a mount of unchanged project files.
-    private void requireData(ProjectPreview ready) throws InterruptedException {
-        List<ProjectPreview.Seed> empty =
-                ready.seeds().stream().filter(seed -> seed.isEmpty() && !options.allowedEmpty(call).contains(seed.source())).toList();
-        if (empty.isEmpty()) {
-            return;
-        }
-        Set<String> projectFiles =
-                call.apis().recentManager().volumes().reported().values().stream()
-                        .flatMap(node -> node.volumes().stream())
-                        .filter(volume -> volume.hasCurrentData() && volume.bind() != null && volume.bind().unchanged())
-                        .map(LocalVolume::name)
-                        .collect(Collectors.toSet());
-        List<String> missing = empty.stream().map(ProjectPreview.Seed::source).filter(volume -> !projectFiles.contains(volume)).toList();
+    /// A migration would pass on a database that is empty because it has no backup.
+    private void requireData(ProjectPreview ready) {
+        List<String> missing =
+                ready.seeds().stream().filter(ProjectPreview.Seed::isEmpty).map(ProjectPreview.Seed::source).filter(volume -> !options.allowedEmpty(call).contains(volume)).toList();
         if (!missing.isEmpty()) {
-            throw noVerdict("there is no backup of " + String.join(", ", missing), "if the release does not depend on this data, pass --allow-empty " + String.join(",", missing))
+            throw noVerdict("it would lack the data of " + String.join(", ", missing), "if the release does not depend on this data, pass --allow-empty " + String.join(",", missing))
                     .withRemedy("belt help backups");
         }
     }

@@ -20,7 +20,7 @@ record UpPlan(Application application, Set<String> named, Set<String> services, 
         UpPlan plan() throws InterruptedException;
     }
 
-    DeployRun deployment(Call call, DeploymentWait.Until until) {
+    DeployRun deployment(Call call, DeploymentWait.Until until) throws InterruptedException {
         return DeployRun.of(call, application, plan).awaiting(services, until);
     }
 

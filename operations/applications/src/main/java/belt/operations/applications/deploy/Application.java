@@ -156,6 +156,10 @@ public final class Application {
         return new Application(out, compose, preview.spec(), logins, planner.previewing(preview), restarts, environment);
     }
 
+    public boolean isPreview() {
+        return planner.isPreviewing();
+    }
+
     public Application withRestarts(Restarts when) {
         return new Application(out, compose, spec, logins, planner, when, environment);
     }

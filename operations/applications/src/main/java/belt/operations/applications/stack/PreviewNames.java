@@ -31,9 +31,9 @@ public final class PreviewNames {
         return withSuffix(slug(project), "rehearsal-" + id.substring(0, HASH_DIGITS));
     }
 
-    /// What precedes the host names of the files; empty for a rehearsal, which has no routes.
+    /// What precedes the host names of the files; empty for a rehearsal, which has no routes. With two labels, no wildcard route of the source matches.
     public static String hostPrefix(PreviewRequest preview) {
-        return preview.release() ? "" : preview.stack() + ".";
+        return preview.release() ? "" : preview.stack() + ".preview.";
     }
 
     private static String withSuffix(String start, String suffix) {

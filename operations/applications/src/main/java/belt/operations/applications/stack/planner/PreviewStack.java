@@ -46,9 +46,6 @@ import java.util.stream.Stream;
 /// A project's objects in the form that a preview deploys: with names of their own, and without what would collide with the source. Mounts are
 /// {@link #confine}d later, when the binds have been planned.
 public final class PreviewStack {
-    /// These proxies find services by their labels, and would send the source's visitors to the preview.
-    private static final Pattern PROXY_LABEL = Pattern.compile("(traefik|caddy(_\\d+)?)(\\..*)?");
-
     /// The secret with the password of a closed preview's routes.
     ///
     /// @param files has that secret, unless the cluster has it already
@@ -153,17 +150,8 @@ public final class PreviewStack {
         }
         return (service.ports().isEmpty() ? service : service.withPorts(List.of()))
                 .withPrivatePorts(List.of())
-                .withLabels(withoutProxyLabels(service.labels(), drop))
-                .changeContainer(container -> container.labels(withoutProxyLabels(service.container().labels(), drop)))
+                
                 .changeTask(task -> task.withNetworks(networks));
-    }
-
-    private static Map<String, String> withoutProxyLabels(Map<String, String> labels, Consumer<String> drop) {
-        var kept = new HashMap<>(labels);
-        if (kept.keySet().removeIf(PROXY_LABEL.asMatchPredicate())) {
-            drop.accept("the labels for Traefik or Caddy");
-        }
-        return kept;
     }
 
     /// An application may call its database `shop_db` or `shop-db-1`. In the preview, these names lead to the preview's.
@@ -201,7 +189,7 @@ public final class PreviewStack {
                         .filter(each -> each.kind() != ObjectName.Kind.NETWORK && each.kind() != ObjectName.Kind.VOLUME)
                         .collect(Collectors.toSet()),
                 read.unclaimed().stream().map(rules::ownName).collect(Collectors.toSet()),
-                List.of(), read.notices(), read.ownership());
+                read.withoutSnapshots(), List.of(), read.notices(), read.ownership());
     }
 
     /// @param planned has its final mounts

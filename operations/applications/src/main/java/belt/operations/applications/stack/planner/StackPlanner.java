@@ -83,6 +83,10 @@ public final class StackPlanner {
         return new StackPlanner(out, images, project, binds, preview);
     }
 
+    public boolean isPreviewing() {
+        return preview != null;
+    }
+
     public StackPlanner previewing(PreviewStack other) {
         return new StackPlanner(out, images, project, adopted, other);
     }

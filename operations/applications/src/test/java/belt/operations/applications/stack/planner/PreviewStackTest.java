@@ -96,8 +96,8 @@ class PreviewStackTest {
     @Test
     void routesMoveToSubdomainsAndAClosedPreviewNeedsItsLogin() {
         List<Route> open = web(preview(false, false).spec()).routes();
-        assertThat(open).extracting(Route::host).containsExactly("shop-x.example.com", "shop-x.www.example.com", "shop-x.old.example.com", "*.shop-x.example.com");
-        assertThat(open).extracting(Route::redirect).containsExactly("", "shop-x.example.com", "example.org", "");
+        assertThat(open).extracting(Route::host).containsExactly("shop-x.preview.example.com", "shop-x.preview.www.example.com", "shop-x.preview.old.example.com", "*.shop-x.preview.example.com");
+        assertThat(open).extracting(Route::redirect).containsExactly("", "shop-x.preview.example.com", "example.org", "");
         assertThat(open).extracting(Route::certificate).containsOnly("");
         assertThat(open).extracting(route -> route.protection().basicAuth()).containsExactly("", "", "", "shop-x_staff");
         assertThat(web(preview(true, false).spec()).routes()).hasSize(4).extracting(route -> route.protection().basicAuth()).containsOnly("shop-x_preview-login");
