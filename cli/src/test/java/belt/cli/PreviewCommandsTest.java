@@ -1,5 +1,6 @@
 package belt.cli;
 
+import belt.core.testkit.Needs;
 import belt.daemon.testkit.FakeMachine;
 
 import belt.daemon.testkit.Await;
@@ -55,7 +56,7 @@ class PreviewCommandsTest {
             name: shop
             services:
               web:
-                image: hello
+                image: belt.internal/app:1
                 command: [%1$s]
                 environment: {SITE: "${BELT_PREVIEW_PREFIX:-}shop.test", TOKEN: "${TOKEN:?}"}
                 ports: ["8080:81"]
@@ -64,8 +65,8 @@ class PreviewCommandsTest {
                 depends_on: {migrate: {condition: service_completed_successfully}}
                 deploy: {update_config: {monitor: 1ms}}
                 x-belt: {routes: [{host: shop.test, https: false}]}
-              migrate: {image: hello, command: [%1$s], depends_on: [db]}
-              db: {image: hello, volumes: ["rows:/rows"], deploy: {update_config: {monitor: 1ms}}}
+              migrate: {image: belt.internal/app:1, command: [%1$s], depends_on: [db]}
+              db: {image: belt.internal/app:1, volumes: ["rows:/rows"], deploy: {update_config: {monitor: 1ms}}}
             volumes:
               rows: {x-belt: {backup: {repository: /backups, password: restic}}}
             secrets:
@@ -99,7 +100,8 @@ class PreviewCommandsTest {
         write("first");
         Files.writeString(Files.createDirectory(folder.resolve("uploads")).resolve("logo"), "logo");
         Files.writeString(folder.resolve("values"), "TOKEN=production\nRESTIC=backups\n");
-        belt(0, "secret import -y values");
+        world.push(folder, "app:1", "null");
+belt(0, "secret import -y values");
         belt(0, "compose up -d");
     }
 
@@ -114,7 +116,7 @@ class PreviewCommandsTest {
 
     private String belt(int exit, String line) {
         run.belt(exit, line.split(" "));
-        System.out.println("$ "+line+"\n"+run.out+run.err);return run.out + run.err;
+        return run.out + run.err;
     }
 
     private boolean answer(Exchange exchange) throws IOException, InterruptedException {
@@ -175,6 +177,7 @@ class PreviewCommandsTest {
         badRequestsChangeNothing();
         anEmptyPreviewNeedsItsOwnSecrets();
         aPreviewWithDataHasALogin();
+        anEnvironmentGetsTheDataOfAnother();
         awaitNoPreview();
         assertThat(production()).isEqualTo(before);
     }
@@ -225,6 +228,38 @@ class PreviewCommandsTest {
         belt(0, "stack rm shop-copy");
     }
 
+    private void anEnvironmentGetsTheDataOfAnother() throws IOException {
+        Path file =
+                Files.writeString(
+                        folder.resolve("belt.yaml"),
+                        """
+                        provider: fake
+                        machines: [{name: node1, role: manager}]
+                        project: .
+                        environments:
+                          production: {cluster: demo, project_name: shop}
+                          staging: {cluster: demo, project_name: shop-staging}
+                          far: {cluster: far}
+                        """);
+        belt(10, "-e production compose up --preview=staging");
+        assertThat(belt(2, "-e staging compose up --preview=x --data-from far")).contains("environment far is on cluster far", "belt -e far compose up --preview");
+        assertThat(belt(0, "-e staging compose up --preview=x --data-from production")).contains("with the data of shop,");
+        assertThat(spec("shop-staging-x_web").env()).contains("SITE=shop-staging-x.preview.shop.test");
+        belt(10, "-e production compose -p shop-staging-x down");
+        assertThat(belt(0, "-e staging compose -p shop-staging-x logs db")).contains("world");
+        belt(0, "-e staging compose -p shop-staging-x down");
+        Files.delete(file);
+    }
+
+    @Test
+    void theBranchNamesThePreview() throws Exception {
+        Needs.program("git", "git");
+        assertThat(new ProcessBuilder("git", "init", "-q", "-b", "Fix/Cart", folder.toString()).start().waitFor()).isZero();
+        assertThat(belt(0, "compose up --preview --data-from shop --dry-run")).contains("+ preview shop-fix-cart ");
+        Files.writeString(folder.resolve(".git/HEAD"), "1".repeat(40));
+        assertThat(belt(2, "compose up --preview")).contains("is not on a Git branch");
+    }
+
     @Test
     void aRehearsalHasAVerdictAndLeavesNothing() throws Exception {
         List<Object> before = production();
@@ -261,6 +296,6 @@ class PreviewCommandsTest {
         Await.until("the migration runs", () -> nodes.tasks().running().stream().anyMatch(task -> task.spec().job() && task.spec().container().args().contains("slow")));
         Signal.ctrlC(interrupts.join());
         assertThat(exit.get()).as(run.err).isEqualTo(130);
-        System.out.println(run.out + run.err);
+        
     }
 }

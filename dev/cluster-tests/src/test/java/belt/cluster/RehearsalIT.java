@@ -103,7 +103,8 @@ class RehearsalIT extends SharedCluster {
                 step("a rehearsal catches it", this::rehearseBadRelease),
                 step("a preview with data is closed", this::previewWithData),
                 step("an expired preview leaves nothing", this::expire),
-                step("a good release passes in time", this::measure),
+                step("a failing test command fails the rehearsal", this::failTest),
+step("a good release passes in time", this::measure),
                 step("the bad release is undone with its data", this::deployAnyway));
     }
 
@@ -163,7 +164,7 @@ class RehearsalIT extends SharedCluster {
                 sh.ok(
                         """
                         echo 127.0.0.1:8000 downloads.test:80 198.51.100.1:80 \\
-                            "$(inside shop db hostname -i | cut -d' ' -f1):5432"
+                            "$(inside shop web python3 -c 'import socket; print(socket.gethostbyname("db"))'):5432"
                         """);
         String node = " %1$s:80 %1$s:8000".formatted(sh.ok("belt ip node1"));
         softly.assertThat(sh.ok("reached shop " + open)).as("from production").isEqualTo(open);
@@ -181,8 +182,13 @@ class RehearsalIT extends SharedCluster {
         softly.assertThat(sh.ok("visit www.shop.test/")).isEqualTo(ORDERS + " 200");
     }
 
+    private void failTest(SoftAssertions softly) {
+        softly.assertThat(sh.fails(1, REHEARSE + " --test 'web sh -c \"echo checked; exit 3\"'")).contains("checked", "exited with 3");
+    }
+
     private void measure(SoftAssertions softly) throws InterruptedException {
-        double rehearsal = seconds("checkout note; " + REHEARSE);
+        sh.await("remains shop-rehearsal", "found:");
+double rehearsal = seconds("checkout note; " + REHEARSE + " --test 'web sh -c \"wget -qO- 127.0.0.1:8000 | grep bob\"'");
         sh.await("remains shop-rehearsal", "found:");
         double restore = seconds("belt volume restore -y --accept-risk data-loss --timeout 10m shop_data");
         double deployment = seconds("checkout note; " + UP);
@@ -191,7 +197,7 @@ class RehearsalIT extends SharedCluster {
                 "%d MB: rehearsal %.1f s, restore %.1f s, deployment %.1f s, ratio %.2f%n",
                 MEGABYTES, rehearsal, restore, deployment, ratio);
         softly.assertThat(ratio).isLessThanOrEqualTo(1.5);
-        softly.assertThat(sh.ok(REHEARSE + " --test 'web wget -qO- 127.0.0.1:8000' 2>&1")).contains(ORDERS);
+        
     }
 
     private void deployAnyway(SoftAssertions softly) throws InterruptedException {

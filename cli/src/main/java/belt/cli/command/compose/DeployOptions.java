@@ -1,5 +1,7 @@
 package belt.cli.command.compose;
 
+import belt.operations.applications.compose.ComposeProblem;
+
 import java.util.HashSet;
 import belt.operations.applications.stack.image.KnownImages;
 import java.util.Optional;
@@ -101,8 +103,15 @@ final class DeployOptions {
         ClusterClient manager;
         try (var connection = new EarlyConnection(call, project)) {
             if (project.findPreview().isEmpty()) {
-                application = Reading.of(reader, () -> Reading.storedNames(connection.await(), project.name(call)));
-                application.compose().notices().forEach(call.out()::warnOnce);
+                try {
+                    application = Reading.of(reader, () -> Reading.storedNames(connection.await(), project.name(call)));
+                    application.compose().notices().forEach(call.out()::warnOnce);
+                } catch (BeltException.InvalidInput e) {
+                    // A preview does without some variables, such as the password of a backup.
+                    if (e.code() != ComposeProblem.VARIABLE || !isPreview(connection, project.name(call))) {
+                        throw e;
+                    }
+                }
             }
             manager = connection.await();
         }
@@ -166,6 +175,14 @@ final class DeployOptions {
             login.show(call, spec.name());
         }
         return new Planned(application, plan);
+    }
+
+    private static boolean isPreview(EarlyConnection connection, String project) throws InterruptedException {
+        try {
+            return connection.await().projectPreviews().find(project).isPresent();
+        } catch (BeltException _) {
+            return false;
+        }
     }
 
     /// Only a closed preview has the stored secrets of its source.

@@ -1,5 +1,7 @@
 package belt.cli.command.compose;
 
+import java.util.Locale;
+
 import java.util.ArrayList;
 import java.util.stream.Collectors;
 import java.time.Duration;
@@ -73,7 +75,7 @@ final class RehearsalReport {
                 .unsorted()
                 .column("STEP", Step::name)
                 .column("RESULT", Step::result)
-                .column("TIME", step -> Durations.text(step.time()))
+                .column("TIME", step -> String.format(Locale.ROOT, "%.1fs", step.time().toMillis() / 1000.0))
                 .column("DETAIL", Step::detail)
                 .data(step -> {
                     var data = new LinkedHashMap<String, Object>();

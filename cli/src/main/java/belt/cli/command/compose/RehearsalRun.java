@@ -110,7 +110,9 @@ final class RehearsalRun {
             passed = true;
         } finally {
             call.interrupts().nothingBegun();
-            report.print(call.out(), passed);
+            if (!call.interrupts().requested()) {
+report.print(call.out(), passed);
+}
         }
         call.out().say("the release has passed on the data of " + request.source());
     }

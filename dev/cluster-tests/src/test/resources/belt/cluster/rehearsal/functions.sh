@@ -41,9 +41,9 @@ production() {
 remains() {
     {
         belt stack ls -q
-        belt service ls -q
+        belt service ls
         belt volume ls -q
-        belt secret ls -q
+        belt secret ls
         belt secret ls --stored -p "$1" -q | sed "s/^/$1 /"
         belt image ls
         belt ssh node1 -- "docker ps -a; docker volume ls; docker network ls; docker images"
