@@ -195,7 +195,7 @@ class RightsTest {
                 .filteredOn(route ->
                         route.pattern()
                                 .matches(
-                                        "/(swarm|nodes|belt/v1/(?!net|tasks|containers|images|binds|claims|deployments|history/failures|resources|relay|preview|services/.*/(login|prefetch))).*"))
+                                        "/(swarm|nodes|belt/v1/(?!net|tasks|containers|images|binds|claims|deployments|project-previews|history/failures|resources|relay|preview|services/.*/(login|prefetch))).*"))
                 .hasSizeGreaterThan(10)
                 .allMatch(route -> route.needed() == Permission.ADMIN);
         assertThat(api.routes())

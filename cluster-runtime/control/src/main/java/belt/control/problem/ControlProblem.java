@@ -43,7 +43,7 @@ public enum ControlProblem implements ProblemCode {
     ROUTE_TAKEN(
             "control.route-taken",
             "Choose a different host name or path, or remove the route from the other service"),
-    PREVIEW_RULE("control.preview-rule", "Follow the rules for previews: belt help previews"),
+    PREVIEW_RULE("control.preview-rule", "Choose another name, or leave out what the error names"),
 NO_CLUSTER("control.no-cluster", "Create a cluster first: belt docker swarm init"),
     BAD_CONSTRAINT(
             "control.bad-constraint",

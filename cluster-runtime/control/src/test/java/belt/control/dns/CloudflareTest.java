@@ -1,5 +1,9 @@
 package belt.control.dns;
 
+import belt.control.project.PreviewCluster;
+import belt.model.state.ProjectPreview;
+import belt.model.ServiceId;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -68,7 +72,20 @@ class CloudflareTest extends DnsKeeperContract {
     }
 
     @Test
-    void backsOffWhileRateLimited() throws IOException {
+void theRecordsOfAPreviewGoAsSoonAsItHasEnded() throws IOException {
+dns.route("other.shop.test");
+ServiceId web = dns.route(HOST);
+Instant now = dns.cluster.clock.instant();
+ProjectPreview preview = PreviewCluster.ready("pr", now).ending(now);
+dns.world.put(ProjectPreview.KIND, "pr", preview.withHoldings(preview.holdings().adding(List.of(), List.of(HOST, "other.shop.test"), List.of())));
+dns.world.services.remove(web);
+dns.pass();
+assertPublished(HOST);
+assertPublished("other.shop.test", 1, 2);
+}
+
+@Test
+void backsOffWhileRateLimited() throws IOException {
         api().rateLimited = true;
         dns.route(
                 IntStream.range(0, 30)

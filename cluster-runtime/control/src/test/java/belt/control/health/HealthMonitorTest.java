@@ -1,5 +1,8 @@
 package belt.control.health;
 
+import belt.control.project.PreviewCluster;
+import belt.model.state.ProjectPreview;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import belt.control.Specs;
@@ -124,7 +127,15 @@ class HealthMonitorTest {
     }
 
     @Test
-    void aNodeThatStaysDownIsReportedWithItsServiceInOneMessage() {
+void aBrokenPreviewCallsNobody() {
+world.put(ProjectPreview.KIND, "pr", PreviewCluster.ready("pr", cluster.clock.instant()));
+cluster.create(on("nowhere", Specs.replicated("pr_web", 1)).withLabel("belt.route.1.host", "pr.test"));
+cluster.create(on("nowhere", Specs.replicated("prod_web", 1)));
+world.expect(900, "started service-below-replicas prod_web");
+}
+
+@Test
+void aNodeThatStaysDownIsReportedWithItsServiceInOneMessage() {
         cluster.create(on("w1", Specs.replicated("db", 1)));
         cluster.create(Specs.global("agent"));
         world.pass(5);

@@ -1,5 +1,11 @@
 package belt.control.image;
 
+import belt.model.image.ClusterImage;
+import java.util.function.Function;
+import java.time.Instant;
+import belt.control.project.PreviewCluster;
+import belt.model.state.ProjectPreview;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import belt.api.ImageMessage;
@@ -48,7 +54,7 @@ class ImageRoutingTest {
         final NodeId id;
 
         Member(Role role, String site) {
-            Node node = Specs.withRegistryImages(Specs.node("node" + cluster.alive.size()));
+            Node node = Specs.withEveryFeature(Specs.node("node" + cluster.alive.size()));
             id =
                     cluster.join(
                                     new Node(
@@ -157,7 +163,32 @@ class ImageRoutingTest {
     }
 
     @Test
-    void oneNodePullsARegistryImageAndTheOthersWaitForItsCopy() {
+void aPreviewTakesOnlyTheBuildsAlongThatNothingElseHas() {
+String tag = ":" + "a".repeat(ClusterImage.BUILD_TAG_DIGITS);
+String old = "sha256:" + "4".repeat(64);
+ImageSummary earlier = image(old, "old_web" + tag);
+cluster.clock.advance(Duration.ofMinutes(1));
+ProjectPreview ready = PreviewCluster.ready("pr", cluster.clock.instant());
+ImageSummary shared = image(TWO, "pr_api" + tag, "shop_api" + tag);
+ImageSummary pushed = image(THREE, "pr_db:1");
+Member manager = manager().has(image(ONE, "pr_web" + tag), shared, pushed, earlier);
+Member worker = worker().has(image(ONE), image(TWO));
+Instant ended = cluster.clock.instant();
+ProjectPreview preview = ready.withHoldings(ready.holdings().adding(List.of(), List.of(), List.of("belt.internal/old_web" + tag + "@" + old))).ending(ended);
+
+assertThat(cluster.store.<Boolean>read(view -> routing.drop(view, preview))).isFalse();
+Function<Message, String> summary = message -> message instanceof ImageMessage.DropImage drop ? drop.digest() + drop.names() + drop.addedBefore() : "";
+assertThat(manager.got).map(summary).containsExactlyInAnyOrder(
+ ONE + List.of("belt.internal/pr_web" + tag) + ended, TWO + List.of("belt.internal/pr_api" + tag) + "null");
+assertThat(worker.got).map(summary).containsExactly(ONE + "[]" + ended);
+
+manager.has(image(TWO, "shop_api" + tag), pushed, earlier);
+worker.has(image(TWO));
+assertThat(cluster.store.<Boolean>read(view -> routing.drop(view, preview))).isTrue();
+}
+
+@Test
+void oneNodePullsARegistryImageAndTheOthersWaitForItsCopy() {
         Member first = worker();
         List<Member> others = Stream.generate(this::worker).limit(20).toList();
         assertThat(first.findCopy().share()).isTrue();
