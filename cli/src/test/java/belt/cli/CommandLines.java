@@ -232,6 +232,8 @@ final class CommandLines {
                     compose restart -p old
                     compose stop -p old
                     compose start -p old
+                    compose maintenance off -p old
+                    stack maintenance off old
                     compose rm -s -f -p old
                     create 512mb --join worker web9
                     play play.yaml node1

@@ -27,7 +27,9 @@ class SavedPlanTest {
             List.of(
                     "cluster autoscale",
                     "cluster resume",
+                    "compose maintenance off -p old",
                     "compose start -p old",
+                    "stack maintenance off old",
                     "image rm shop:9",
                     "ls --refresh");
 

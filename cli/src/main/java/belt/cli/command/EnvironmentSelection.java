@@ -239,6 +239,7 @@ public final class EnvironmentSelection {
             case "service create" -> Stream.empty();
             // A machine may have the name of a project.
             case "exec" -> words.limit(1).filter(word -> word.contains("_"));
+            case "stack maintenance" -> words.skip(1).limit(1);
             case "op cancel" -> words.map(word -> word.substring(word.indexOf('/') + 1));
             default -> SCOPED.contains(name.split(" ", -1)[0]) ? words : Stream.empty();
         };

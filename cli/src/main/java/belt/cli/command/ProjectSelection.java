@@ -29,6 +29,10 @@ public final class ProjectSelection {
                 || List.of("stack deploy", "stack config", "port-forward").contains(name);
     }
 
+    public static boolean deploys(Spec spec) {
+        return DEPLOYING.contains(spec.name());
+    }
+
     /// Applies the settings of the cluster file that names the selected cluster.
     public static Call apply(Call call) {
         if (!concerns(call.spec()) || call.io().project().isPresent()) {
@@ -95,7 +99,7 @@ public final class ProjectSelection {
     /// A missing file may have set the project's name, files or profiles. A command that changes something must not use the defaults instead.
     private static boolean needsVariableFiles(Call call, ProjectSettings settings) {
         String name = call.spec().name();
-        return DEPLOYING.contains(name)
+        return deploys(call.spec())
                 || (!EnvironmentSelection.reads(call)
                         && !name.equals("port-forward")
                         && settings.name().isEmpty()

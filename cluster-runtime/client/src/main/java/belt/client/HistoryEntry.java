@@ -105,6 +105,11 @@ public record HistoryEntry(
         return AccessEvent.find(kind);
     }
 
+    /// Whether it switches a project's maintenance page on or off.
+    public boolean isMaintenance() {
+        return kind.equals(Edit.MAINTENANCE_ON) || kind.equals(Edit.MAINTENANCE_OFF);
+    }
+
     /// Whether it only marks its deployment as failed.
     public boolean isFailure() {
         return kind.equals(Deployment.FAILURE);

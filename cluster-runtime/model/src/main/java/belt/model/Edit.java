@@ -12,6 +12,11 @@ public sealed interface Edit {
     /// The kind of a change of a stored secret, whose name is `PROJECT/NAME`.
     String STORED_SECRET = "stored-secret";
 
+    /// The kind of a change that leaves a project, which it names, in maintenance.
+    String MAINTENANCE_ON = "maintenance-on";
+
+    String MAINTENANCE_OFF = "maintenance-off";
+
     record OfService(ServiceId id, @Nullable ServiceSpec before, @Nullable ServiceSpec after)
             implements Edit {}
 

@@ -20,6 +20,7 @@ public final class ComposeCommands implements Catalog {
                 "compose start",
                 "compose restart",
                 "compose rm",
+                "compose maintenance",
                 "compose pull",
                 "compose rollback",
                 "compose config",
@@ -45,6 +46,7 @@ public final class ComposeCommands implements Catalog {
             case "compose start" -> new ComposeStart();
             case "compose rm" -> new ComposeRm();
             case "compose restart" -> new ComposeRestart();
+            case "compose maintenance" -> new ComposeMaintenance();
             case "compose pull" -> new ComposePull();
             case "compose rollback" -> new ComposeRollback();
             case "compose config" -> new ComposeConfig();

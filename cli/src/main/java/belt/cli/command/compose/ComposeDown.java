@@ -24,7 +24,6 @@ import belt.operations.applications.project.ProjectRemoval;
 import belt.operations.applications.project.RemovalScope;
 import belt.operations.applications.service.DeploymentProblem;
 import belt.operations.applications.stack.AnonymousVolumes;
-import belt.operations.applications.stack.EnvironmentLabel;
 import belt.operations.applications.stack.LiveStack;
 import belt.operations.applications.stack.image.TagRecorder;
 import belt.operations.data.DataWiring;
@@ -91,7 +90,7 @@ final class ComposeDown implements Command {
             return undoAdoption(call, name, adopter);
         }
         LiveStack live = LiveStack.of(manager);
-        EnvironmentLabel.requireSelected(live, name, call.io().environment().environmentName());
+
         Optional<StackReleases> releases = manager.resources().find(StackReleases.KIND, name);
         RemovalScope scope = scope(call, live.of(name), releases.orElse(StackReleases.NONE));
         boolean orphans = call.has(removeOrphans) || project.removesOrphans(call);

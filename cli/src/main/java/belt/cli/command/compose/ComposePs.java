@@ -6,6 +6,7 @@ import belt.cli.command.Exit;
 import belt.cli.command.Globals;
 import belt.cli.command.Opt;
 import belt.cli.command.Spec;
+import belt.cli.command.service.MaintenanceNotice;
 import belt.cli.command.service.Ports;
 import belt.cli.output.Pages;
 import belt.cli.output.View;
@@ -21,6 +22,7 @@ import belt.model.NodeState;
 import belt.model.TaskState;
 import belt.model.TaskStatus;
 import belt.operations.applications.project.DeployedProject;
+import belt.operations.applications.service.ProjectMaintenance;
 import belt.operations.applications.service.TaskName;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -83,7 +85,14 @@ final class ComposePs implements Command {
     @Override
     public int run(Call call) throws InterruptedException {
         Read tasks = Read.tasksOfStack(project.name(call));
-        try (var _ = call.apis().readAhead(List.of(Read.SERVICES, tasks, Read.NODES))) {
+        try (var _ =
+                call.apis()
+                        .readAhead(
+                                List.of(
+                                        Read.SERVICES,
+                                        tasks,
+                                        Read.NODES,
+                                        ProjectMaintenance.read(project.name(call))))) {
             return list(call, tasks);
         }
     }
@@ -98,6 +107,7 @@ final class ComposePs implements Command {
         var listed = new ArrayList<Listed>();
         var names = new LinkedHashSet<String>();
         List<ServiceSummary> selected = project.services(call, manager);
+        MaintenanceNotice.show(call, manager, project.name(call));
         TaskSamples samples = manager.tasks().samples(selected, projectTasks);
         for (ServiceSummary service : selected) {
             Iterator<TaskSummary> tasks =

@@ -6,6 +6,7 @@ import belt.cli.command.Execution;
 import belt.cli.command.Opt;
 import belt.cli.command.ServiceGuard;
 import belt.cli.command.Spec;
+import belt.cli.command.service.MaintenanceNotice;
 import belt.client.ServiceSummary;
 import belt.core.BeltException;
 import belt.operations.applications.project.DeployedProject;
@@ -50,6 +51,7 @@ final class ComposeStart implements Command {
                             "project " + project.name(call) + " has no container to start")
                     .withRemedy("belt compose up -d");
         }
+        MaintenanceNotice.show(call, selected.manager(), project.name(call));
         List<ServiceSummary> services =
                 ProjectLifecycle.startable(selected.manager(), selected.services());
         var _ =

@@ -2,6 +2,7 @@ package belt.cli.command.compose;
 
 import belt.cli.command.Call;
 import belt.cli.command.Opt;
+import belt.cli.command.ProjectSelection;
 import belt.cli.command.Spec;
 import belt.client.ClusterClient;
 import belt.client.ServiceSummary;
@@ -16,6 +17,7 @@ import belt.operations.applications.compose.ProjectReader;
 import belt.operations.applications.compose.Reading;
 import belt.operations.applications.compose.StoredNames;
 import belt.operations.applications.project.DeployedProject;
+import belt.operations.applications.stack.EnvironmentLabel;
 import belt.operations.applications.stack.StackSpec;
 import belt.operations.workspace.invocation.Environment;
 import java.nio.file.Path;
@@ -146,14 +148,22 @@ public final class ProjectOptions {
         }
     }
 
-    /// For subcommands that change the project or run something in it.
-    public void requireUnambiguousCluster(Call call) {
+    /// For subcommands that change the project or run something in it. Also refuses a project of another environment.
+    public void requireUnambiguousCluster(Call call) throws InterruptedException {
         ProjectCluster.requireUnambiguous(
                 call,
                 () ->
                         ComposeFiles.find(request(call), environment(call))
                                 .map(ComposeFiles::directory)
                                 .orElse(call.io().directory()));
+        // Deployments and stored secrets check the label in the state that they plan with.
+        if (call.spec().name().startsWith("compose ") && !ProjectSelection.deploys(call.spec())) {
+            String project = name(call);
+            EnvironmentLabel.requireSelected(
+                    call.apis().recentManager().services().list(),
+                    project,
+                    call.io().environment().environmentName());
+        }
     }
 
     DeployedProject deployed(Call call) {

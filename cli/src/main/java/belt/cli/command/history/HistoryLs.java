@@ -124,6 +124,9 @@ final class HistoryLs implements Command {
         if (entry.isFailure() && entry.deployment().isPresent()) {
             return outcome(entry.deployment().get(), true);
         }
+        if (entry.isMaintenance()) {
+            return "stack " + entry.name() + ": " + entry.kind().replace('-', ' ');
+        }
         String object = entry.kind() + " " + entry.name();
         if (entry.isCreation() || entry.isRemoval()) {
             return object + (entry.isCreation() ? " created" : " removed");

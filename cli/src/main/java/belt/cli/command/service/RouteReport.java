@@ -2,15 +2,21 @@ package belt.cli.command.service;
 
 import belt.cli.command.Call;
 import belt.cli.term.Interrupts;
+import belt.client.ServiceSummary;
 import belt.core.BeltException;
 import belt.model.route.ProxyLabels;
 import belt.operations.Progress;
 import belt.operations.access.api.Apis;
+import belt.operations.applications.service.ProjectMaintenance;
 import belt.operations.applications.service.RouteState;
 import belt.operations.applications.service.RouteStates;
 import belt.operations.applications.service.ServiceProblem;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -24,8 +30,13 @@ public final class RouteReport {
     public static void show(
             Call call, Apis apis, Collection<String> services, Predicate<RouteState> fails)
             throws InterruptedException {
-        if (apis.recentManager().services().list().stream()
-                .noneMatch(each -> services.contains(each.name()) && each.spec().hasRoutes())) {
+        Map<String, String> projects =
+                apis.recentManager().services().list().stream()
+                        .filter(each -> services.contains(each.name()) && each.spec().hasRoutes())
+                        .collect(
+                                Collectors.toMap(
+                                        ServiceSummary::name, each -> each.spec().project()));
+        if (projects.isEmpty()) {
             return;
         }
         List<RouteState> states;
@@ -40,20 +51,15 @@ public final class RouteReport {
                 .map(each -> each.problem() + " (belt why " + each.service() + ")")
                 .distinct()
                 .forEach(call.out()::warn);
-        for (RouteState each : states) {
-            if (each.stage() == RouteState.Stage.SERVED
-                    && each.route().redirect().isEmpty()
-                    && !call.out().structured()) {
-                call.out().line(each.service() + " is served at " + each.route().url());
-            } else if (each.stage() == RouteState.Stage.UNTESTED && !call.out().structured()) {
-                call.out()
-                        .line(
-                                each.service()
-                                        + " is routed at "
-                                        + each.route().url()
-                                        + " (not tested)");
-            }
+        var maintenance = new TreeMap<String, ProjectMaintenance>();
+        for (String project : Set.copyOf(projects.values())) {
+            maintenance.put(project, ProjectMaintenance.of(apis.recentManager(), project));
         }
+        for (RouteState each : call.out().structured() ? List.<RouteState>of() : states) {
+            ProjectMaintenance own = maintenance.get(projects.getOrDefault(each.service(), ""));
+            describe(each, own != null && own.affects(each.route())).ifPresent(call.out()::line);
+        }
+        maintenance.values().forEach(each -> each.findNotice().ifPresent(call.out()::warnOnce));
         List<RouteState> down = states.stream().filter(fails).toList();
         if (!down.isEmpty()) {
             throw new BeltException.OperationFailed(
@@ -65,5 +71,20 @@ public final class RouteReport {
                     .withDetail("the services remain deployed")
                     .withRemedy("belt why " + down.getFirst().service());
         }
+    }
+
+    private static Optional<String> describe(RouteState state, boolean inMaintenance) {
+        boolean untested = state.stage() == RouteState.Stage.UNTESTED;
+        if (!untested
+                && (state.stage() != RouteState.Stage.SERVED
+                        || !state.route().redirect().isEmpty())) {
+            return Optional.empty();
+        }
+        String verb =
+                inMaintenance
+                        ? " is in maintenance at "
+                        : untested ? " is routed at " : " is served at ";
+        return Optional.of(
+                state.service() + verb + state.route().url() + (untested ? " (not tested)" : ""));
     }
 }

@@ -4,6 +4,7 @@ import belt.cli.command.Call;
 import belt.cli.command.Execution;
 import belt.cli.command.LockedRun;
 import belt.cli.command.PlanReview;
+import belt.cli.command.service.MaintenanceNotice;
 import belt.cli.command.service.RouteReport;
 import belt.cli.term.Interrupts;
 import belt.core.BeltException;
@@ -80,6 +81,7 @@ public final class DeployRun {
     int run(UnaryOperator<Execution> questions, Execution.Work afterwards)
             throws InterruptedException {
         var applications = new ApplicationsWiring(call.invocation());
+        MaintenanceNotice.show(call, call.apis().recentManager(), plan.stack());
         Deployment deployment = applications.deployer(logins).check(plan, stack);
 
         // Consent to an unprotected route must not open ports that were left closed.

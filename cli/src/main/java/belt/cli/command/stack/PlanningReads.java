@@ -6,6 +6,7 @@ import belt.model.state.ImageTags;
 import belt.model.state.OpenAdoption;
 import belt.model.state.StackReleases;
 import belt.model.state.StoredSecret;
+import belt.operations.applications.service.ProjectMaintenance;
 import java.util.List;
 
 /// What the plan and the checks of a deployment usually read. A read that is missing here costs a round trip each time.
@@ -25,6 +26,7 @@ public final class PlanningReads {
                 Read.LEADER_FEATURES,
                 Read.RESERVED_PORTS,
                 Read.resources(ImageTags.KIND, ImageTags.NAME),
+                ProjectMaintenance.read(stack),
                 Read.resources(OpenAdoption.KIND, stack),
                 Read.resources(StoredSecret.KIND, StoredSecret.prefix(stack)),
                 Read.resources(StackReleases.KIND, stack));

@@ -1,6 +1,7 @@
 package belt.cli.command.stack;
 
 import belt.cli.command.Call;
+import belt.cli.command.service.MaintenanceNotice;
 import belt.operations.applications.ApplicationsWiring;
 import belt.operations.applications.deploy.Deployment;
 import belt.operations.applications.deploy.DeploymentPorts;
@@ -23,5 +24,6 @@ public record RemovalRun(Call call, Deployment deployment, DeploymentPorts ports
     public void execute(StackPlan plan) throws InterruptedException {
         deployment.execute(plan, List.of());
         ports.update(DeploymentPorts.Question.NONE, DeployRun.lock(call));
+        MaintenanceNotice.show(call, call.apis().recentManager(), plan.stack());
     }
 }

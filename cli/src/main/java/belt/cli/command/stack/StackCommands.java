@@ -15,6 +15,7 @@ public final class StackCommands implements Catalog {
                 "stack services",
                 "stack ps",
                 "stack rollback",
+                "stack maintenance",
                 "stack rm",
                 "stack config");
     }
@@ -27,6 +28,7 @@ public final class StackCommands implements Catalog {
             case "stack services" -> new StackServices();
             case "stack ps" -> new StackPs();
             case "stack rollback" -> new StackRollback();
+            case "stack maintenance" -> new StackMaintenance();
             case "stack rm" -> new StackRm();
             case "stack config" -> new StackConfig();
             default -> null;

@@ -4,6 +4,7 @@ import belt.cli.command.Call;
 import belt.cli.command.Command;
 import belt.cli.command.Exit;
 import belt.cli.command.Spec;
+import belt.cli.command.service.MaintenanceNotice;
 import belt.cli.command.service.TaskTable;
 import belt.client.ClusterClient;
 import belt.operations.applications.stack.StackNames;
@@ -32,6 +33,7 @@ final class StackPs implements Command {
 
         new TaskTable(call, client, options.style(call))
                 .print(StackNames.services(client, call.argument(0)), options.filters(call));
+        MaintenanceNotice.show(call, client, call.argument(0));
         return Exit.DONE;
     }
 }

@@ -3,19 +3,16 @@ package belt.cli.command.stack;
 import belt.cli.command.Call;
 import belt.cli.command.Command;
 import belt.cli.command.Execution;
-import belt.cli.command.Globals;
 import belt.cli.command.Spec;
 import belt.cli.output.Result;
 import belt.client.ClusterClient;
 import belt.model.state.StackReleases;
 import belt.operations.access.api.Apis;
-import belt.operations.applications.stack.EnvironmentLabel;
 import belt.operations.applications.stack.LiveStack;
 import belt.operations.applications.stack.StackNames;
 import belt.operations.applications.stack.plan.StackPlan;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 
 /// `belt stack rm`.
 final class StackRm implements Command {
@@ -35,13 +32,10 @@ final class StackRm implements Command {
         Apis apis = call.apis();
         ClusterClient client = apis.manager().client();
         LiveStack live = LiveStack.of(client);
-        Optional<String> environment = call.find(Globals.ENVIRONMENT);
+
         List<StackPlan> plans = new ArrayList<>();
         for (String name : call.arguments()) {
-            // With --context alone, the operator has named both the cluster and the stack.
-            if (environment.isPresent() || call.find(Globals.CONTEXT).isEmpty()) {
-                EnvironmentLabel.requireSelected(live, name, environment.orElse(""));
-            }
+            StackEnvironment.requireSelected(call, live.services(), name);
             LiveStack own = live.of(name);
             if (own.isEmpty() && client.resources().find(StackReleases.KIND, name).isEmpty()) {
                 throw StackNames.unknown(client, name);

@@ -6,6 +6,7 @@ import belt.cli.command.Exit;
 import belt.cli.command.Globals;
 import belt.cli.command.Opt;
 import belt.cli.command.Spec;
+import belt.cli.command.service.MaintenanceNotice;
 import belt.cli.command.service.ServiceTable;
 import belt.client.ServiceSummary;
 import belt.operations.applications.stack.StackNames;
@@ -35,6 +36,7 @@ final class StackServices implements Command {
                 .ifPresentOrElse(
                         text -> call.out().docker(ServiceTable.view(), services, text),
                         () -> call.out().list(ServiceTable.view(), services));
+        MaintenanceNotice.show(call, call.apis().recentManager(), call.argument(0));
         return Exit.DONE;
     }
 }

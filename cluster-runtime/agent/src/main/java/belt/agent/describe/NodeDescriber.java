@@ -12,6 +12,7 @@ import belt.model.MinimumVersion;
 import belt.model.NodeDescription;
 import belt.model.Platform;
 import belt.model.Resources;
+import belt.model.state.Maintenance;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -189,6 +190,7 @@ public final class NodeDescriber {
         return Stream.of(
                         MinimumVersion.FEATURES,
                         List.of(NodeDescription.KERNEL_SETTINGS),
+                        List.of(Maintenance.FEATURE),
                         List.of(NodeDescription.HANDOVERS),
                         List.of(NodeDescription.UPGRADES),
                         List.of(features),

@@ -12,6 +12,7 @@ import belt.model.health.ServiceVerdict;
 import belt.model.route.ProxyLabels;
 import belt.model.route.Route;
 import belt.model.state.GroupStatus;
+import belt.model.state.Maintenance;
 import belt.store.View;
 import java.time.Duration;
 import java.time.Instant;
@@ -105,9 +106,15 @@ record ServiceRules(
     void checkRoute(Service service, Route route, Optional<Duration> proxyOutage) {
         String name = service.spec().name();
         ServiceFacts.Counts backends = tasks.counts(view, service);
+        boolean needsBackend =
+                route.redirect().isEmpty()
+                        && view.find(Maintenance.KIND, service.spec().project())
+                                        .orElse(Maintenance.OFF)
+                                        .coverage(route)
+                                != Maintenance.Coverage.ALL;
         // Only the proxy can tell whether a task on a down node still responds.
         if (backends.running() == 0
-                && route.redirect().isEmpty()
+                && needsBackend
                 && (proxyOutage.isPresent() || backends.stranded() == 0)) {
             found.accept(
                     Condition.of(
@@ -120,7 +127,7 @@ record ServiceRules(
                                             + name
                                             + " is running")
                             .after(threshold(service, backends.starting() > 0)));
-        } else if (route.redirect().isEmpty()) {
+        } else if (needsBackend) {
             // Each new task gets the full time to listen, and the wait for a first task does not
             // count.
             failures.find(service, route)

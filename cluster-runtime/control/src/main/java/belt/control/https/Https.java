@@ -13,6 +13,7 @@ import belt.model.state.AcmeAccount;
 import belt.model.state.AcmeOrder;
 import belt.model.state.HostCertificate;
 import belt.model.state.HttpsKeyRotation;
+import belt.model.state.Maintenance;
 import belt.model.state.ProxySettings;
 import belt.store.Change;
 import belt.store.Proposer;
@@ -167,6 +168,7 @@ public final class Https implements AutoCloseable {
                                 DnsSettings.KIND,
                                 DnsStatus.KIND,
                                 HostCertificate.KIND,
+                                Maintenance.KIND,
                                 ProxySettings.KIND,
                                 HttpsKeyRotation.KIND)
                         .anyMatch(type -> type.name().equals(resource.kind()));

@@ -7,6 +7,7 @@ import belt.model.health.NodeWarning;
 import belt.model.route.BackendProtocol;
 import belt.model.route.ProxyLabels;
 import belt.model.route.Route;
+import belt.model.route.RoutePrefix;
 import belt.model.state.ProxySettings;
 import belt.net.Cidr;
 import java.io.IOException;
@@ -19,7 +20,7 @@ import java.util.Set;
 import java.util.SortedMap;
 
 /// HAProxy's configuration. The same routes give the same text. Of what operators wrote only the components of {@link Route} and
-/// parsed address ranges get here.
+/// {@link RoutePrefix}, and parsed address ranges get here.
 ///
 /// @param certificates the names of the secrets by host name
 /// @param thumbprint of the ACME account's key; empty if there is none
@@ -29,6 +30,7 @@ record ProxyConfig(
         SortedMap<String, String> certificates,
         String thumbprint,
         RouteAccess access,
+        MaintenancePages maintenance,
         Set<String> fullNetworks,
         ProxySettings settings) {
     static final String FILE = "/haproxy.cfg";
@@ -78,6 +80,7 @@ record ProxyConfig(
     private String backends(String name, RouteTable.Entry entry) {
         Route route = entry.route();
         var lines = new ArrayList<>(access.backendRules(route.protection(), client()));
+        lines.addAll(maintenance.backendRules(entry, client()));
         if (!route.redirect().isEmpty()) {
             lines.add(
                     "http-request redirect code 308 prefix %s://%s"
@@ -273,9 +276,13 @@ record ProxyConfig(
     }
 
     private static String hostTest(Route route) {
-        return route.isWildcard()
-                ? "var(txn.host),field(2,.,0) -m str " + route.host().substring(2)
-                : "var(txn.host) -m str " + route.host();
+        return hostTest(RoutePrefix.of(route));
+    }
+
+    static String hostTest(RoutePrefix prefix) {
+        return prefix.host().startsWith("*.")
+                ? "var(txn.host),field(2,.,0) -m str " + prefix.host().substring(2)
+                : "var(txn.host) -m str " + prefix.host();
     }
 
     private static String section(String title, List<String> lines) {
@@ -286,7 +293,7 @@ record ProxyConfig(
         return resource("admission.lua");
     }
 
-    private static String resource(String name) {
+    static String resource(String name) {
         try (InputStream in = Objects.requireNonNull(ProxyConfig.class.getResourceAsStream(name))) {
             return new String(in.readAllBytes(), StandardCharsets.UTF_8);
         } catch (IOException e) {

@@ -136,6 +136,7 @@ final class ProxyKeeper implements Duty {
                         names,
                         state.findAccount().map(account -> account.value().thumbprint()).orElse(""),
                         access,
+                        store.read(view -> MaintenancePages.of(view, table)),
                         fullNetworks,
                         state.settings());
         var secrets = new ArrayList<FileReference>();
@@ -146,14 +147,19 @@ final class ProxyKeeper implements Duty {
         access.files()
                 .forEach((id, text) ->
                         secrets.add(file(FileKind.SECRET, ProxyConfig.USERS + id + ".cfg", text)));
-        return ProxySpec.of(
-                config,
-                secrets,
-                List.of(
-                        file(FileKind.CONFIG, ProxyConfig.FILE, config.text()),
-                        file(FileKind.CONFIG, ProxyConfig.LIST, config.list()),
-                        file(FileKind.CONFIG, ProxyConfig.ADMISSION, ProxyConfig.admission())),
-                placement);
+        var configs =
+                new ArrayList<>(
+                        List.of(
+                                file(FileKind.CONFIG, ProxyConfig.FILE, config.text()),
+                                file(FileKind.CONFIG, ProxyConfig.LIST, config.list()),
+                                file(
+                                        FileKind.CONFIG,
+                                        ProxyConfig.ADMISSION,
+                                        ProxyConfig.admission())));
+        config.maintenance()
+                .files()
+                .forEach((path, page) -> configs.add(file(FileKind.CONFIG, path, page)));
+        return ProxySpec.of(config, secrets, configs, placement);
     }
 
     private FileReference file(FileKind kind, String target, String text) {

@@ -74,6 +74,10 @@ final class ProxySpec {
                         labels.put(
                                 ProxyLabels.FULL_NETWORK + entry.service().value(),
                                 entry.network()));
+        config.maintenance()
+                .projects()
+                .forEach((project, state) ->
+                        labels.put(ProxyLabels.MAINTENANCE + project, state.digest()));
         List<NetworkAttachmentConfig> networks =
                 entries.stream()
                         .filter(config::reaches)

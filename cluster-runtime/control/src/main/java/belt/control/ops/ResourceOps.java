@@ -1,10 +1,13 @@
 package belt.control.ops;
 
+import belt.control.problem.ControlProblem;
+import belt.core.BeltException;
 import belt.core.Bytes;
 import belt.core.RandomId;
 import belt.model.Cluster;
 import belt.model.Edit;
 import belt.model.Meta;
+import belt.model.Node;
 import belt.model.ResourceChange;
 import belt.model.ResourceType;
 import belt.model.StoredResource;
@@ -12,6 +15,7 @@ import belt.model.TypedResource;
 import belt.model.dns.DnsSettings;
 import belt.model.kernel.KernelSettings;
 import belt.model.state.GroupPolicy;
+import belt.model.state.Maintenance;
 import belt.model.state.ProxySettings;
 import belt.model.state.SecretForm;
 import belt.pki.storage.DataKey;
@@ -99,6 +103,7 @@ public final class ResourceOps {
         for (ResourceChange change : changes) {
             Bytes payload = change.payload();
             if (payload != null) {
+                requireSupport(view, change);
                 actions.add(put(view, change, payload, key));
             } else {
                 view.resource(change.type(), change.name())
@@ -107,12 +112,35 @@ public final class ResourceOps {
         }
 
         for (ResourceChange change : changes) {
-            if (isSettingsEdit(view, change)) {
-                Commit.historyEntry(new Edit.OfLarge(Edit.SETTINGS, change.name()))
-                        .ifPresent(actions::add);
-            }
+            findHistoryKind(view, change)
+                    .flatMap(kind -> Commit.historyEntry(new Edit.OfLarge(kind, change.name())))
+                    .ifPresent(actions::add);
         }
         return Optional.of(actions);
+    }
+
+    /// An older manager would serve the application again as soon as it leads.
+    private static void requireSupport(View view, ResourceChange change) {
+        if (!change.type().equals(Maintenance.KIND)) {
+            return;
+        }
+        for (Node manager : view.managers()) {
+            if (!manager.description().features().contains(Maintenance.FEATURE)) {
+                throw new BeltException.InvalidInput(
+                        ControlProblem.MANAGER_TOO_OLD,
+                        "manager "
+                                + manager.description().hostname()
+                                + " is too old for maintenance pages: run belt upgrade first");
+            }
+        }
+    }
+
+    private static Optional<String> findHistoryKind(View view, ResourceChange change) {
+        if (change.type().equals(Maintenance.KIND)) {
+            return Optional.of(
+                    change.payload() == null ? Edit.MAINTENANCE_OFF : Edit.MAINTENANCE_ON);
+        }
+        return isSettingsEdit(view, change) ? Optional.of(Edit.SETTINGS) : Optional.empty();
     }
 
     private static boolean isSettingsEdit(View view, ResourceChange change) {

@@ -14,6 +14,7 @@ import belt.model.NodeId;
 import belt.model.NodeState;
 import belt.model.Role;
 import belt.model.SecretReferences;
+import belt.model.state.Maintenance;
 import belt.model.state.StoredSecret;
 import belt.store.Action;
 import belt.store.Change;
@@ -164,6 +165,10 @@ public final class Roles implements AutoCloseable {
         }
         if (!view.networks().isEmpty() && !node.knowsNetworks()) {
             return Optional.of(refusal + "runs without the cluster's networks");
+        }
+        if (!view.resources(Maintenance.KIND).isEmpty()
+                && !node.features().contains(Maintenance.FEATURE)) {
+            return Optional.of(refusal + "is too old for the maintenance pages of this cluster");
         }
         if (!view.resources(StoredSecret.KIND).isEmpty()
                 && !node.features().contains(SecretReferences.FEATURE)) {

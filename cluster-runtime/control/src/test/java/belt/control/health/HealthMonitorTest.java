@@ -4,8 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import belt.control.Specs;
 import belt.control.SteppedCluster;
+import belt.control.ops.ResourceOps;
+import belt.core.StackLabel;
 import belt.model.Cluster;
 import belt.model.OperatorCertificate;
+import belt.model.ResourceChange;
 import belt.model.RestartCondition;
 import belt.model.RestartPolicy;
 import belt.model.ServiceId;
@@ -30,6 +33,7 @@ import belt.model.state.GroupAction;
 import belt.model.state.GroupPolicy;
 import belt.model.state.GroupStatus;
 import belt.model.state.HostCertificate;
+import belt.model.state.Maintenance;
 import belt.store.Action;
 import java.time.Duration;
 import java.time.Instant;
@@ -182,6 +186,29 @@ class HealthMonitorTest {
         cluster.up(world.worker);
         cluster.scale(web, 0);
         world.expect(90, "resolved route-no-proxy a.test/", "started route-no-backend a.test/");
+    }
+
+    @Test
+    void aRouteInMaintenanceNeedsNoBackend() {
+        ServiceId web = routed(false);
+        cluster.update(web, cluster.service(web).spec().withLabel(StackLabel.NAME, "shop"));
+        cluster.propose(
+                new Action.PutResource(
+                        Maintenance.KIND.encode("shop", Maintenance.OFF.switched(true, List.of())),
+                        0));
+        cluster.scale(web, 0);
+        world.expect(120);
+        new ResourceOps(cluster.store, cluster.log)
+                .apply(
+                        ResourceChange.remove(
+                                Maintenance.KIND,
+                                "shop",
+                                cluster.store.<Long>read(view ->
+                                        view.resource(Maintenance.KIND, "shop")
+                                                .orElseThrow()
+                                                .meta()
+                                                .version())));
+        world.expect(90, "started route-no-backend a.test/");
     }
 
     @Test

@@ -3,7 +3,10 @@ package belt.control.https;
 import static belt.control.https.RoutedCluster.routed;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import belt.core.StackLabel;
 import belt.model.FileKind;
+import belt.model.route.RoutePrefix;
+import belt.model.state.Maintenance;
 import belt.model.state.ProxySettings;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -62,16 +65,21 @@ class OldestHaproxyTest {
         for (String keys : routes) {
             world.services.create(
                     routed(
-                            "web" + routes.indexOf(keys),
-                            "front",
-                            Stream.of(keys.split(" "))
-                                    .map(key -> "route.1." + key)
-                                    .toArray(String[]::new)));
+                                    "web" + routes.indexOf(keys),
+                                    "front",
+                                    Stream.of(keys.split(" "))
+                                            .map(key -> "route.1." + key)
+                                            .toArray(String[]::new))
+                            .withLabel(StackLabel.NAME, "shop"));
         }
         world.put(
                 ProxySettings.KIND,
                 ProxySettings.NAME,
                 new ProxySettings(List.of("192.0.2.1"), List.of("192.0.2.2"), true));
+        world.put(
+                Maintenance.KIND,
+                "shop",
+                Maintenance.OFF.switched(true, List.of(RoutePrefix.parse("a.shop.test/api"))));
         world.keepProxy();
 
         List<String> lines = linesThatAreRead(world.configuration());

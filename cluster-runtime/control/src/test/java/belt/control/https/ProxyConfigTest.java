@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import belt.control.ops.RouteChecks;
 import belt.core.Deadline;
+import belt.core.StackLabel;
 import belt.core.testkit.Needs;
 import belt.model.FileKind;
 import belt.model.FileReference;
@@ -14,6 +15,9 @@ import belt.model.health.NodeWarning;
 import belt.model.route.BackendProtocol;
 import belt.model.route.ProbeRequest;
 import belt.model.route.ProxyLabels;
+import belt.model.route.RoutePrefix;
+import belt.model.state.Maintenance;
+import belt.model.state.Maintenance.Response;
 import belt.model.state.ProxySettings;
 import belt.store.Action;
 import java.io.IOException;
@@ -81,14 +85,16 @@ class ProxyConfigTest {
         return Objects.requireNonNull(ports.get(configured));
     }
 
+    /// @param name its part before an underscore is the project
     private void route(String name, String keys) {
         world.services.create(
                 routed(
-                        name,
-                        "front",
-                        Stream.of(keys.split(" "))
-                                .map(key -> "route.1." + key)
-                                .toArray(String[]::new)));
+                                name,
+                                "front",
+                                Stream.of(keys.split(" "))
+                                        .map(key -> "route.1." + key)
+                                        .toArray(String[]::new))
+                        .withLabel(StackLabel.NAME, name.replaceFirst("_.*", "")));
     }
 
     private void start(ProxySettings settings) throws Exception {
@@ -121,6 +127,11 @@ class ProxyConfigTest {
                         .replaceAll(address ->
                                 " 127.0.0.1:" + port(Integer.parseInt(address.group(1)))));
         Files.writeString(folder.resolve("admission.lua"), world.config(2));
+        List<FileReference> configs = world.proxy().spec().container().configs();
+        for (int i = 3; i < configs.size(); i++) {
+            Files.writeString(
+                    folder.resolve(configs.get(i).target().substring(1)), world.config(i));
+        }
         Files.createDirectory(folder.resolve("users"));
         for (FileReference secret : world.proxy().spec().container().secrets()) {
             if (secret.target().startsWith(ProxyConfig.USERS)) {
@@ -444,6 +455,92 @@ class ProxyConfigTest {
             Thread.sleep(Duration.ofSeconds(1)); // the visitor's slowness
             return socket.getInputStream().readAllBytes().length;
         }
+    }
+
+    @Test
+    void servesMaintenancePagesBehindTheProtectionOfRoutes() throws Exception {
+        String text = "\ufeff<p>100% später %[src] %ci $HOME \\n \"'# 😀\r\n";
+        String page =
+                text
+                        + "x"
+                                .repeat(
+                                        Response.MAX_PAGE_BYTES
+                                                - text.getBytes(StandardCharsets.UTF_8).length);
+        world.file(
+                FileKind.SECRET,
+                "users",
+                "bob:$6$salt$EKAzVF.D6h/HjyB3m.bchRrU8x4BmDjdVW.Mar1CP.PWMfkTUFpdVl3Hqj8DLdTLt08675by/tnwtv3Cu7Q4m/\n");
+        route("wild_plain", "host=w.test port=8001 https=false");
+        route("wild_admin", "host=w.test path=/admin port=8001 https=false basic_auth=users");
+        route("wild_office", "host=w.test path=/office port=8001 https=false allow=192.0.2.1");
+        route("wild_stopped", "host=stopped.test port=8003 https=false");
+        route("wild_certified", "host=shop.org port=8001");
+        route("other", "host=w.test path=/other port=8001 https=false");
+        world.put(
+                Maintenance.KIND,
+                "wild",
+                Maintenance.OFF
+                        .switched(true, List.of())
+                        .switched(false, List.of(RoutePrefix.parse("open.shop.test")))
+                        .withResponse(
+                                new Response(
+                                        page, Duration.ofMinutes(10), List.of("127.0.0.4/31"))));
+        // The route /api has been removed, and grpc.shop.test belongs to another project.
+        world.put(
+                Maintenance.KIND,
+                "plain",
+                Maintenance.OFF.switched(
+                        true,
+                        List.of(
+                                RoutePrefix.parse("plain.test/api"),
+                                RoutePrefix.parse("grpc.shop.test"))));
+        start(new ProxySettings(List.of("127.0.0.2"), List.of(), false));
+
+        for (String protocol : List.of("--http1.1", "--http2")) {
+            assertThat(curl(protocol, "-i", "https://a.shop.test/x").replace(page, "PAGE"))
+                    .contains(
+                            " 503",
+                            "retry-after: 600\r",
+                            "cache-control: no-store\r",
+                            "text/html; charset=utf-8\r")
+                    .endsWith("\r\n\r\nPAGE");
+        }
+        assertThat(curl("http://stopped.test/").replace(page, "PAGE")).isEqualTo("PAGE");
+        assertThat(curl("-ubob:other", "http://w.test/admin").replace(page, "PAGE"))
+                .isEqualTo("PAGE");
+        assertThat(curl("-i", "http://plain.test/api/x"))
+                .contains("retry-after: 300", "Down for maintenance");
+        assertThat(curl("https://open.shop.test/")).isEqualTo("127.0.0.1 https 1");
+        assertThat(curl("https://grpc.shop.test/")).isEqualTo("127.0.0.1 https 2");
+        assertThat(curl("http://shop.org" + ProxyConfig.CHALLENGES + "token")).startsWith("token.");
+        """
+        127.0.0.1 w.test / 503
+        127.0.0.5 w.test / 200
+        127.0.0.2 w.test / 200
+        127.0.0.1 w.test /admin 401
+        127.0.0.5 w.test /admin 401
+        127.0.0.5 w.test /office 403
+        127.0.0.1 w.test /other 200
+        127.0.0.1 w.test /.well-known/belt/health 200
+        127.0.0.1 plain.test /api 503
+        127.0.0.1 plain.test /apis 200
+        """
+                .lines()
+                .map(line -> line.split(" ", -1))
+                .forEach(words ->
+                        assertThat(
+                                        send(
+                                                words[0],
+                                                80,
+                                                "GET %s HTTP/1.0\r\nHost: %s\r\nX-Forwarded-For: 127.0.0.4\r\n\r\n"
+                                                        .formatted(words[2], words[1])))
+                                .as(String.join(" ", words))
+                                .startsWith("HTTP/1.1 " + words[3]));
+        assertThat(
+                        send(
+                                ProxyLabels.PROBE_PORT,
+                                new ProbeRequest("w.test", "/", BackendProtocol.HTTP).text()))
+                .startsWith("HTTP/1.1 204");
     }
 
     @Test

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import belt.control.Specs;
 import belt.control.SteppedCluster;
+import belt.control.roles.Roles;
 import belt.model.EndpointMode;
 import belt.model.EndpointSpec;
 import belt.model.FileKind;
@@ -19,6 +20,7 @@ import belt.model.ServiceSpec;
 import belt.model.Task;
 import belt.model.route.ProxyLabels;
 import belt.model.state.HostCertificate;
+import belt.model.state.Maintenance;
 import belt.store.Action;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -26,6 +28,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -84,6 +87,21 @@ class ProxyKeeperTest {
                         cluster.store.<Integer>read(
                                 view -> view.services().size() + view.files().size()))
                 .isZero();
+    }
+
+    @Test
+    void maintenanceExcludesManagersThatWouldEndIt() {
+        Maintenance on = Maintenance.OFF.switched(true, List.of());
+        Node older = Specs.withNetworks(Specs.node("older"));
+        world.put(Maintenance.KIND, "shop", on);
+        assertThat(cluster.store.<Optional<String>>read(view -> Roles.tooOld(view, older)))
+                .get()
+                .asString()
+                .contains("maintenance pages");
+
+        world.joinManager(older);
+        assertThatThrownBy(() -> world.put(Maintenance.KIND, "blog", on))
+                .hasMessageContaining("manager older is too old");
     }
 
     @Test

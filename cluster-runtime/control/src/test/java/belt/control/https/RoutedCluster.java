@@ -27,6 +27,7 @@ import belt.model.ResourceType;
 import belt.model.Role;
 import belt.model.Service;
 import belt.model.ServiceSpec;
+import belt.model.state.Maintenance;
 import belt.store.Action;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -62,7 +63,9 @@ public final class RoutedCluster {
                                 4789,
                                 List.of()),
                         0));
-        joinManager(Specs.withNetworks(Specs.node("manager1")));
+        Node manager = Specs.withNetworks(Specs.node("manager1"));
+        joinManager(
+                manager.withDescription(manager.description().withFeature(Maintenance.FEATURE)));
         for (String name : List.of("front", "back")) {
             network(name);
         }

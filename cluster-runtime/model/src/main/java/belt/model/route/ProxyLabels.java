@@ -26,6 +26,9 @@ public final class ProxyLabels {
     /// On the service, followed by the id of a routed service: the id of its network, which has too few addresses for the proxy.
     public static final String FULL_NETWORK = PART + ".full-network.";
 
+    /// On the service, followed by the name of a project in maintenance: the digest of the state that is configured.
+    public static final String MAINTENANCE = PART + ".maintenance.";
+
     /// On its tasks: a stopping task ignores its grace period, and runs until it exits or the leader deletes it.
     public static final String LINGERS = PART + ".lingers";
 

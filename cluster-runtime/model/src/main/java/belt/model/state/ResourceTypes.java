@@ -55,6 +55,7 @@ public final class ResourceTypes {
                     HttpsKeyRotation.KIND,
                     ImageTags.KIND,
                     KernelSettings.KIND,
+                    Maintenance.KIND,
                     MigrationMarker.KIND,
                     MirrorLease.KIND,
                     MirrorPart.KIND,

@@ -22,6 +22,7 @@ import belt.operations.applications.project.DeployedProject;
 import belt.operations.applications.relocation.ClaimReassigner;
 import belt.operations.applications.service.Convergence;
 import belt.operations.applications.service.LeaderReports;
+import belt.operations.applications.service.MaintenanceSwitch;
 import belt.operations.applications.service.ServedPorts;
 import belt.operations.applications.stack.StackSpec;
 import belt.operations.applications.stack.image.ImageLogins;
@@ -61,6 +62,10 @@ public final class ApplicationsWiring {
     public DeploymentOperations deploymentOperations() {
         return new DeploymentOperations(
                 access.apis(), access.polling(), convergence(), context.out());
+    }
+
+    public MaintenanceSwitch maintenanceSwitch() {
+        return new MaintenanceSwitch(access.apis(), access.polling(), context.out());
     }
 
     public ClaimReassigner claimReassigner() {

@@ -3,7 +3,6 @@ package belt.operations.applications.service;
 import belt.client.ClusterClient;
 import belt.client.NodeSummary;
 import belt.client.ServiceSummary;
-import belt.client.TaskSummary;
 import belt.core.Deadline;
 import belt.model.FileReference;
 import belt.model.TaskState;
@@ -26,14 +25,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 
 /// Reads the state of routes from the proxy's service and from the certificates and orders that the leader keeps for them.
 public final class RouteStates {
-    private static final String WHY_PROXY = "belt why " + ProxyLabels.SERVICE;
+
     private static final Duration INTERVAL = Duration.ofMillis(500);
 
     /// For the installation of the proxy on a slow machine and an order.
@@ -44,8 +42,7 @@ public final class RouteStates {
 
     private final ClusterClient client;
     private final BackendProbes probes;
-    private final Optional<ServiceSummary> proxy;
-    private final List<TaskSummary> tasks;
+    private final ProxyRollout rollout;
     private final List<TypedResource<HostCertificate>> certificates;
     private final List<TypedResource<AcmeOrder>> orders;
     private final Optional<DnsSettings> dns;
@@ -54,13 +51,7 @@ public final class RouteStates {
 
     private RouteStates(ClusterClient client, Instant now, BackendProbes probes) {
         this.probes = probes;
-        this.proxy =
-                client.services()
-                        .find(ProxyLabels.SERVICE)
-                        .filter(each -> ProxyLabels.isProxy(each.labels()));
-        this.tasks =
-                proxy.map(each -> client.tasks().list(Map.of("service", List.of(each.id()))))
-                        .orElse(List.of());
+        this.rollout = ProxyRollout.of(client);
         this.orders = client.resources().list(AcmeOrder.KIND);
         this.certificates = client.resources().list(HostCertificate.KIND);
         this.dns =
@@ -176,10 +167,8 @@ public final class RouteStates {
     }
 
     private RouteState state(ServiceSummary service, Route route) {
-        String digest =
-                proxy.map(each -> each.labels().getOrDefault(ProxyLabels.SERVES + service.id(), ""))
-                        .orElse("");
-        if (proxy.isEmpty() || !digest.equals(service.spec().settings().routingDigest())) {
+        ServiceSummary proxy = rollout.proxy();
+        if (proxy == null || !rollout.isConfiguredFor(service)) {
             return new RouteState(
                     service.name(),
                     route,
@@ -187,7 +176,7 @@ public final class RouteStates {
                     route.place() + " is waiting for the leader to configure the proxy",
                     leadersLog());
         }
-        String full = proxy.get().labels().get(ProxyLabels.FULL_NETWORK + service.id());
+        String full = proxy.labels().get(ProxyLabels.FULL_NETWORK + service.id());
         if (full != null && route.redirect().isEmpty()) {
             return new RouteState(
                     service.name(),
@@ -197,14 +186,8 @@ public final class RouteStates {
                             + " is not served: its network has too few free addresses for the proxy",
                     "belt network inspect " + full);
         }
-        List<FileReference> wanted = proxy.get().spec().container().configs();
-        Predicate<TaskSummary> current = task -> task.spec().container().configs().equals(wanted);
-        List<TaskSummary> serving =
-                tasks.stream()
-                        .filter(task -> task.running() && task.desired() == TaskState.RUNNING)
-                        .toList();
-        if (serving.isEmpty() || !serving.stream().allMatch(current)) {
-            boolean failing = proxyFails(current, serving);
+        if (!rollout.isComplete()) {
+            boolean failing = rollout.isFailing();
             return new RouteState(
                     service.name(),
                     route,
@@ -213,11 +196,11 @@ public final class RouteStates {
                             + (failing
                                     ? " needs the proxy, which is failing to start"
                                     : " is waiting for the proxy to start"),
-                    WHY_PROXY);
+                    ProxyRollout.WHY);
         }
         RouteState ready =
                 route.https()
-                        ? secured(service.name(), route, proxy.get())
+                        ? secured(service.name(), route, proxy)
                         : new RouteState(service.name(), route, Stage.SERVED, "", "");
         if (!route.redirect().isEmpty()) {
             return ready;
@@ -226,7 +209,7 @@ public final class RouteStates {
                 service.spec().stopped()
                         || (service.spec().replicated() && service.spec().replicas() == 0);
         return service.running() > 0 || hasStrandedTask(service)
-                ? probes.check(ready, client, serving)
+                ? probes.check(ready, client, rollout.serving())
                 : new RouteState(
                         service.name(),
                         route,
@@ -250,22 +233,6 @@ public final class RouteStates {
                 .findFirst()
                 .map(leader -> "belt logs --unit beltd " + leader.hostname())
                 .orElse("");
-    }
-
-    /// Whether it has failed on each node that it is waited for on.
-    private boolean proxyFails(Predicate<TaskSummary> current, List<TaskSummary> serving) {
-        Set<String> failed =
-                tasks.stream()
-                        .filter(current)
-                        .filter(task ->
-                                Set.of(TaskState.FAILED, TaskState.REJECTED).contains(task.state()))
-                        .map(TaskSummary::nodeId)
-                        .collect(Collectors.toSet());
-        Stream<TaskSummary> awaited =
-                serving.isEmpty()
-                        ? tasks.stream().filter(task -> task.desired() == TaskState.RUNNING)
-                        : serving.stream().filter(current.negate());
-        return !failed.isEmpty() && awaited.map(TaskSummary::nodeId).allMatch(failed::contains);
     }
 
     private RouteState secured(String service, Route route, ServiceSummary running) {

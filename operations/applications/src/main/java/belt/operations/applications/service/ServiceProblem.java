@@ -20,6 +20,10 @@ public enum ServiceProblem implements ProblemCode {
     NOT_SERVED(
             "service.not-served",
             "Check the port on which the service listens, and read the details with belt why NAME"),
+    NO_ROUTE("service.no-route", "Name a route of the project as HOST or HOST/PATH, or add one"),
+    PROXY_BEHIND(
+            "service.proxy-behind",
+            "Check the proxy with belt why belt-proxy, then run the command again"),
     UPDATE_PAUSED(
             "service.update-paused",
             "Read the tasks' errors with belt service ps NAME, then update again or run belt service rollback NAME");

@@ -77,6 +77,8 @@ public record Undo(HistoryEntry entry) {
                     case Edit.OfLarge _ when entry.isFailure() -> "it only records a failure";
                     case Edit.OfLarge _ when entry.kind().equals(Edit.SETTINGS) ->
                             "the earlier values are not kept; edit the cluster file";
+                    case Edit.OfLarge _ when entry.isMaintenance() ->
+                            "only belt stack maintenance switches maintenance on or off";
                     case Edit.OfLarge _ when entry.kind().equals(Edit.STORED_SECRET) ->
                             "the earlier value is not kept; set it with belt secret set";
                     case Edit.OfLarge _ when entry.kind().equals("volume") ->

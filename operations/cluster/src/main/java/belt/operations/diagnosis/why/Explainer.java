@@ -27,6 +27,7 @@ import belt.model.route.Route;
 import belt.model.scale.Autoscale;
 import belt.operations.access.api.NodeIndex;
 import belt.operations.applications.service.JobRun;
+import belt.operations.applications.service.ProjectMaintenance;
 import belt.operations.applications.service.RouteState;
 import belt.operations.applications.service.RouteStates;
 import belt.operations.applications.service.ServiceTasks;
@@ -329,15 +330,27 @@ public final class Explainer {
                         .filter(each -> !each.problem().isEmpty())
                         .toList();
         return why.with(
-                Stream.concat(
+                Stream.of(
+                                findMaintenance(service).stream(),
                                 why.reasons().stream(),
                                 troubled.stream().map(RouteState::problem).distinct())
+                        .flatMap(each -> each)
                         .toList(),
                 troubled.stream()
                         .map(RouteState::next)
                         .filter(next -> !next.isEmpty() && why.reasons().isEmpty())
                         .findFirst()
                         .orElse(why.next()));
+    }
+
+    private Optional<String> findMaintenance(ServiceSummary service) {
+        if (!service.spec().hasRoutes()) {
+            return Optional.empty();
+        }
+        var maintenance = ProjectMaintenance.of(client, service.spec().project());
+        return maintenance
+                .findNotice()
+                .filter(_ -> service.spec().routes().stream().anyMatch(maintenance::affects));
     }
 
     private Explanation task(TaskSummary task) {
