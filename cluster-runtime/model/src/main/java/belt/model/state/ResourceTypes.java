@@ -57,6 +57,7 @@ public final class ResourceTypes {
                     HttpsKeyRotation.KIND,
                     ImageTags.KIND,
                     KernelSettings.KIND,
+                    Maintenance.KIND,
                     MigrationMarker.KIND,
                     MirrorLease.KIND,
                     MirrorPart.KIND,

@@ -24,6 +24,7 @@ import belt.operations.applications.project.DeployedProject;
 import belt.operations.applications.relocation.ClaimReassigner;
 import belt.operations.applications.service.Convergence;
 import belt.operations.applications.service.LeaderReports;
+import belt.operations.applications.service.MaintenanceSwitch;
 import belt.operations.applications.service.ServedPorts;
 import belt.operations.applications.stack.StackSpec;
 import belt.operations.applications.stack.image.ImageLogins;
@@ -67,6 +68,10 @@ public final class ApplicationsWiring {
 
     public PreviewOperations previewOperations() {
         return new PreviewOperations(access.apis(), access.polling(), convergence(), context.out());
+    }
+
+    public MaintenanceSwitch maintenanceSwitch() {
+        return new MaintenanceSwitch(access.apis(), access.polling(), context.out());
     }
 
     public ClaimReassigner claimReassigner() {
