@@ -1,5 +1,7 @@
 package belt.control.project;
 
+import belt.model.state.Maintenance;
+
 import belt.model.state.ProjectPreview;
 
 import belt.model.state.CompletedAdoption;
@@ -64,8 +66,8 @@ String stack = request.stack();
                         view.resources(StoredSecret.KIND).stream()
                                 .filter(each -> each.name().startsWith(StoredSecret.prefix(stack)))
                                 .map(each -> "the stored secret " + each.name()),
-                        view.resource(StackReleases.KIND, stack).stream()
-                                .map(_ -> "the releases of a removed project"),
+                        view.resource(StackReleases.KIND, stack).stream().map(_ -> "the releases of a removed project"),
+view.find(Maintenance.KIND, stack).filter(Maintenance::isOn).stream().map(_ -> "a maintenance page"),
                         Stream.of(OpenAdoption.KIND, CompletedAdoption.KIND)
                                 .flatMap(kind -> view.resource(kind, stack).stream())
                                 .map(_ -> "an adopted project"),

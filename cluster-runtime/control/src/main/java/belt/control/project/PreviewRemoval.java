@@ -1,5 +1,7 @@
 package belt.control.project;
 
+import belt.model.state.Maintenance;
+
 import java.time.Instant;
 import java.util.Objects;
 
@@ -179,7 +181,7 @@ return early ? List.of() : finish();
                         Stream.of(StoredSecret.KIND, ValueHistory.KIND)
                                 .flatMap(kind -> view.resources(kind).stream())
                                 .filter(each -> each.name().startsWith(StoredSecret.prefix(stack))),
-                        view.resource(StackReleases.KIND, stack).stream(),
+                        Stream.of(StackReleases.KIND, Maintenance.KIND).flatMap(kind -> view.resource(kind, stack).stream()),
 view.resources(DataSnapshot.KIND).stream().filter(each -> DataSnapshot.KIND.decode(each).stack().equals(stack)),
                         view.resources(AcmeOrder.KIND).stream()
                                 .filter(each -> hosts.contains(AcmeOrder.KIND.decode(each).host())),
