@@ -323,9 +323,9 @@ final class ImageRouting {
                         each.ordered.values().removeIf(at -> at.plus(ORDER_AGAIN).isBefore(now)));
         var catalog = new ImageCatalog(holders.values(), view);
         Set<String> wanted = catalog.wanted(now);
-var previews = new PreviewImages(view, holders.values(), catalog);
+var previews = PreviewImages.of(view, holders.values(), catalog);
 view.resources(ProjectPreview.KIND).forEach(stored -> previews.drop(ProjectPreview.KIND.decode(stored), wanted));
-catalog.list().stream()
+previews.images().stream()
                 .map(ImageStatus::image)
                 .filter(image -> wanted.contains(image.digest()))
                 .forEach(image ->
@@ -351,7 +351,7 @@ catalog.list().stream()
 
     /// See {@link ImageTracker#drop}.
 boolean drop(View view, ProjectPreview preview) {
-return isComplete(view) && new PreviewImages(view, holders.values(), new ImageCatalog(holders.values(), view)).drop(preview, new HashSet<>());
+return isComplete(view) && PreviewImages.of(view, holders.values(), new ImageCatalog(holders.values(), view)).drop(preview, new HashSet<>());
 }
 
 /// See {@link ImageTracker#name}.

@@ -1,5 +1,8 @@
 package belt.control.image;
 
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
 import java.util.Collection;
 import belt.api.ImageMessage;
 import belt.control.slot.ImagePreparer;
@@ -16,23 +19,25 @@ import java.time.Duration;
 import java.util.List;
 
 /// Has the nodes delete the images that were built or uploaded for a preview that has ended, and that nothing else uses or names. For one thread.
-record PreviewImages(View view, Collection<ImageHolder> holders, ImageCatalog catalog) {
+record PreviewImages(View view, Collection<ImageHolder> holders, List<ImageStatus> images, Set<String> references) {
     /// Names are dated by the manager that gave them, whose clock may be behind the leader's.
     private static final Duration CLOCK_TOLERANCE = Duration.ofSeconds(5);
 
-    /// @param kept loses the digests of the images that are to go
+    static PreviewImages of(View view, Collection<ImageHolder> holders, ImageCatalog catalog) {
+return new PreviewImages(view, holders, catalog.list(), catalog.references());
+}
+
+/// @param kept loses the digests of the images that are to go
     /// @return whether no connected node has anything left to delete
     boolean drop(ProjectPreview preview, Set<String> kept) {
         Instant ended = preview.times().ended();
         if (ended == null || preview.times().seeded() == null) {
             return true;
         }
-        List<ClusterImage> used =
-                preview.holdings().images().stream()
-                        .flatMap(each -> ClusterImage.find(each).stream())
-                        .toList();
+// Its names and its digests.
+Set<String> used = preview.holdings().images().stream().flatMap(reference -> Stream.of(reference.split("@", -1))).collect(Collectors.toSet());
         boolean done = true;
-        for (ImageStatus status : catalog.list()) {
+        for (ImageStatus status : images) {
             String digest = status.image().digest();
             List<ImageSummary.Tag> tags = status.image().tags();
             List<String> names =
@@ -40,7 +45,7 @@ record PreviewImages(View view, Collection<ImageHolder> holders, ImageCatalog ca
                             .filter(tag -> isOwn(preview, used, tag, ended))
                             .map(ImageSummary.Tag::name)
                             .toList();
-            if (names.isEmpty() && used.stream().noneMatch(each -> each.digest().equals(digest))) {
+            if (names.isEmpty() && !used.contains(digest)) {
                 continue;
             }
             boolean whole = names.size() == tags.size() && status.services().isEmpty();
@@ -55,17 +60,14 @@ record PreviewImages(View view, Collection<ImageHolder> holders, ImageCatalog ca
     }
 
     /// Only a build can be repeated, so an image that was pushed is never a preview's.
-    private boolean isOwn(
-            ProjectPreview preview, List<ClusterImage> used, ImageSummary.Tag tag, Instant ended) {
-        ClusterImage image = ClusterImage.find(tag.name()).filter(ClusterImage::isBuild).orElse(null);
-        return image != null
-                && (image.repository().startsWith(preview.stack() + "_")
-                        || used.stream().anyMatch(each -> each.name().equals(tag.name())))
-                && tag.given().plus(CLOCK_TOLERANCE).isAfter(preview.times().opened())
-                && (preview.state() != ProjectPreview.State.REMOVED || !tag.given().isAfter(ended))
-                && catalog.references().stream()
-                        .noneMatch(reference -> (reference + "@").startsWith(tag.name() + "@"));
-    }
+private boolean isOwn(ProjectPreview preview, Set<String> used, ImageSummary.Tag tag, Instant ended) {
+String name = tag.name();
+return tag.given().plus(CLOCK_TOLERANCE).isAfter(preview.times().opened())
+ && (preview.state() != ProjectPreview.State.REMOVED || !tag.given().isAfter(ended))
+ && (used.contains(name) || name.startsWith(ClusterImage.HOST + "/" + preview.stack() + "_"))
+ && ClusterImage.find(name).filter(ClusterImage::isBuild).isPresent()
+ && references.stream().noneMatch(reference -> (reference + "@").startsWith(name + "@"));
+}
 
     /// @return whether the node has nothing to do
     private boolean order(

@@ -108,7 +108,8 @@ public final class ProjectPreviews implements ControlLoop {
     }
 
     private void advance(String stack) {
-        try {
+Duration pause = Duration.ZERO;
+try {
             while (run.step(stack) && !Thread.currentThread().isInterrupted()) {
                 LOG.debug("preview {} has advanced", stack);
             }
@@ -116,8 +117,9 @@ public final class ProjectPreviews implements ControlLoop {
             LOG.debug("preview {}: the outcome of a step is unknown: {}", stack, e.getMessage());
         } catch (RuntimeException e) {
             LOG.error("preview {} has an internal error", stack, e);
-        } finally {
-            lookedAt.put(stack, run.clock().instant());
+pause = IDLE_INTERVAL;
+} finally {
+lookedAt.put(stack, run.clock().instant().plus(pause));
             busy.remove(stack);
             outbox.wake();
         }
