@@ -1,8 +1,8 @@
 package belt.api;
 
-import belt.model.SnapshotCopy;
 import belt.model.DiskOrder;
 import belt.model.NodeVolumes;
+import belt.model.SnapshotCopy;
 import belt.model.TaskId;
 import belt.model.VolumeClaim;
 import belt.model.backup.BackupEvent;
@@ -35,14 +35,14 @@ public sealed interface VolumeMessage extends Message {
     /// @param claims those that name this node or one of its volumes
     /// @param conflicts by volume: why no task may start until the operator has chosen a copy
     /// @param orders those for this node that have no stored result
-/// @param snapshots null from a leader of an older version
-record VolumeClaims(
+    /// @param snapshots null from a leader of an older version
+    record VolumeClaims(
             long number,
             boolean stored,
             List<VolumeClaim> claims,
             Map<String, String> conflicts,
             List<DiskOrder> orders,
-SnapshotCopy.@Nullable Wanted snapshots)
+            SnapshotCopy.@Nullable Wanted snapshots)
             implements VolumeMessage {
         public VolumeClaims {
             claims = List.copyOf(claims);

@@ -1,22 +1,21 @@
 package belt.client;
 
-import java.util.Collection;
-import java.util.stream.Collectors;
-import belt.model.SnapshotCost;
-
-import belt.model.state.DataSnapshot;
-import belt.model.TypedResource;
-import java.util.Comparator;
-import java.util.List;
 import belt.core.BeltException;
 import belt.core.ByteSize;
 import belt.core.codec.RecordCodec;
+import belt.model.SnapshotCost;
+import belt.model.TypedResource;
 import belt.model.deploy.Report;
 import belt.model.deploy.WaitRequest;
 import belt.model.deploy.request.DeploymentRequest;
 import belt.model.preview.ConfirmedDeployment;
+import belt.model.state.DataSnapshot;
 import java.util.Base64;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /// Deployments, and waits for services. The methods that pass on reports return at the last one, or earlier if the leader changes.
 public final class DeploymentClient {
@@ -89,12 +88,19 @@ public final class DeploymentClient {
     }
 
     /// What snapshots of claimed volumes would take. Omits the volumes whose nodes do not answer.
-public List<SnapshotCost> snapshotCosts(Collection<String> volumes) {
-return api.getList("/belt/v1/snapshot-costs?" + volumes.stream().map(each -> "volume=" + ApiRequests.word(each)).collect(Collectors.joining("&")))
-.stream().map(each -> api.payload(SnapshotCost.class, each)).toList();
-}
+    public List<SnapshotCost> snapshotCosts(Collection<String> volumes) {
+        return api
+                .getList(
+                        "/belt/v1/snapshot-costs?"
+                                + volumes.stream()
+                                        .map(each -> "volume=" + ApiRequests.word(each))
+                                        .collect(Collectors.joining("&")))
+                .stream()
+                .map(each -> api.payload(SnapshotCost.class, each))
+                .toList();
+    }
 
-public void await(WaitRequest request, Consumer<Report> reports) {
+    public void await(WaitRequest request, Consumer<Report> reports) {
         read(
                 "/belt/v1/waits?request="
                         + Base64.getUrlEncoder()

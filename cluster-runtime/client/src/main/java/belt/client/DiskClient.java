@@ -70,7 +70,7 @@ public final class DiskClient {
     }
 
     static InactiveCopy copy(JsonObject json) {
-VolumeIdentity source = VolumeDocuments.identity(json.object("Snapshot"));
+        VolumeIdentity source = VolumeDocuments.identity(json.object("Snapshot"));
         return new InactiveCopy(
                 json.text("ID"),
                 new CopyMetadata(
@@ -81,7 +81,9 @@ VolumeIdentity source = VolumeDocuments.identity(json.object("Snapshot"));
                         VolumeDocuments.identity(json.object("Former")),
                         VolumeDocuments.identity(json.object("Staged")),
                         Duration.ofSeconds(json.number("AgeSeconds")),
-source == null ? null : new CopyMetadata.Snapshot(source, "", Duration.ZERO, 0)),
+                        source == null
+                                ? null
+                                : new CopyMetadata.Snapshot(source, "", Duration.ZERO, 0)),
                 json.text("Directory"),
                 json.number("Size"));
     }

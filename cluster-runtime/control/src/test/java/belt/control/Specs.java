@@ -424,6 +424,11 @@ public final class Specs {
     }
 
     public static Node withDeployments(Node node) {
-        return withFeatures(node, List.of(), NodeDescription.NETWORKS, DeploymentRequest.FEATURE);
+        return withFeatures(
+                node,
+                List.of(),
+                NodeDescription.NETWORKS,
+                DeploymentRequest.FEATURE,
+                NodeDescription.SNAPSHOTS);
     }
 }

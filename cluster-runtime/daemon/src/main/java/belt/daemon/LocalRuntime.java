@@ -1,10 +1,10 @@
 package belt.daemon;
 
-import belt.agent.backup.PausingCopier;
-import belt.agent.backup.PauseLocks;
 import belt.agent.adoption.NodeAdoptions;
 import belt.agent.backup.BackupExecutor;
 import belt.agent.backup.BackupSession;
+import belt.agent.backup.PauseLocks;
+import belt.agent.backup.PausingCopier;
 import belt.agent.container.ContainerExecutor;
 import belt.agent.container.ContainerNetworks;
 import belt.agent.describe.HostResources;
@@ -102,7 +102,7 @@ final class LocalRuntime implements NodeHost {
     private final @Nullable DockerEngine engine;
     private final @Nullable NodeImages images;
     private final @Nullable EngineVolumes volumes;
-private final PauseLocks pauses = new PauseLocks();
+    private final PauseLocks pauses = new PauseLocks();
     private final @Nullable NodeAdoptions adoptions;
 
     private final NodeConditions conditions = new NodeConditions(Clock.systemUTC());
@@ -150,7 +150,17 @@ private final PauseLocks pauses = new PauseLocks();
                 engine == null
                         ? null
                         : new NodeImages(engine, stateDir.resolve("images"), Clock.systemUTC());
-        this.volumes = engine == null ? null : new EngineVolumes(engine, Clock.systemUTC(), PausingCopier.open(stateDir.resolve("snapshots"), config.engine().orElseThrow(), pauses, Clock.systemUTC()));
+        this.volumes =
+                engine == null
+                        ? null
+                        : new EngineVolumes(
+                                engine,
+                                Clock.systemUTC(),
+                                PausingCopier.open(
+                                        stateDir.resolve("snapshots"),
+                                        config.engine().orElseThrow(),
+                                        pauses,
+                                        Clock.systemUTC()));
         this.adoptions = engine == null ? null : new NodeAdoptions(engine, stateDir);
         this.containerTrial = engine == null ? null : engine.newTrial();
         this.forwarder =
@@ -470,7 +480,9 @@ private final PauseLocks pauses = new PauseLocks();
                             exec,
                             stateDir.resolve("backup"),
                             addresses.config().engine().orElseThrow(),
-                            volumes, backups, pauses,
+                            volumes,
+                            backups,
+                            pauses,
                             Clock.systemUTC());
             toClose.add(withBackups::close);
             executors.put(TaskRuntime.EXEC, withBackups);

@@ -20,7 +20,7 @@ public record CopyMetadata(
         @Nullable VolumeIdentity former,
         @Nullable VolumeIdentity staged,
         Duration age,
-@Nullable Snapshot snapshot) {
+        @Nullable Snapshot snapshot) {
     /// How long a complete copy is kept.
     public static final Duration RETENTION = Duration.ofDays(7);
 
@@ -34,16 +34,23 @@ public record CopyMetadata(
     }
 
     /// @param source the volume's identity, which the volume keeps
-/// @param incarnation that of the cluster that ordered it
-public record Snapshot(VolumeIdentity source, String incarnation, Duration pause, long bytes) {}
+    /// @param incarnation that of the cluster that ordered it
+    public record Snapshot(VolumeIdentity source, String incarnation, Duration pause, long bytes) {}
 
-public CopyMetadata {
-labels = Map.copyOf(labels);
-}
+    public CopyMetadata {
+        labels = Map.copyOf(labels);
+    }
 
-public CopyMetadata(String volume, Map<String, String> labels, State state, Instant created, @Nullable VolumeIdentity former, @Nullable VolumeIdentity staged, Duration age) {
-this(volume, labels, state, created, former, staged, age, null);
-}
+    public CopyMetadata(
+            String volume,
+            Map<String, String> labels,
+            State state,
+            Instant created,
+            @Nullable VolumeIdentity former,
+            @Nullable VolumeIdentity staged,
+            Duration age) {
+        this(volume, labels, state, created, former, staged, age, null);
+    }
 
     public static CopyMetadata retained(
             String volume,
@@ -54,24 +61,26 @@ this(volume, labels, state, created, former, staged, age, null);
     }
 
     public CopyMetadata withState(State other) {
-        return new CopyMetadata(volume, labels, other, created, former, staged, Duration.ZERO, snapshot);
+        return new CopyMetadata(
+                volume, labels, other, created, former, staged, Duration.ZERO, snapshot);
     }
 
     public CopyMetadata withStaged(@Nullable VolumeIdentity other) {
-        return new CopyMetadata(volume, labels, state, created, former, other, Duration.ZERO, snapshot);
+        return new CopyMetadata(
+                volume, labels, state, created, former, other, Duration.ZERO, snapshot);
     }
 
     public CopyMetadata withAge(Duration other) {
         return new CopyMetadata(volume, labels, state, created, former, staged, other, snapshot);
-}
+    }
 
-/// Any identity of its data set; null if it has none.
-public @Nullable VolumeIdentity origin() {
-if (staged != null) {
-return staged;
-}
-return snapshot != null ? snapshot.source() : former;
-}
+    /// Any identity of its data set; null if it has none.
+    public @Nullable VolumeIdentity origin() {
+        if (staged != null) {
+            return staged;
+        }
+        return snapshot != null ? snapshot.source() : former;
+    }
 
     /// The time until it expires.
     public Duration remaining() {

@@ -20,8 +20,8 @@ public record DiskOrder(
         List<String> services,
         boolean done,
         String error,
-List<Part> parts) {
-public enum Kind {
+        List<Part> parts) {
+    public enum Kind {
         /// Fails if a running container mounts the volume, or writes to a path of the node that the copy will replace.
         CHECK_UNUSED,
         /// Stages a retained copy under the identity.
@@ -35,13 +35,13 @@ public enum Kind {
         /// Fails with the reason why the volume does not have the identity that its claim names. Changes nothing.
         CHECK_ACTIVE,
 
-/// Makes retained copies that show several volumes at one moment.
-SNAPSHOT
-}
+        /// Makes retained copies that show several volumes at one moment.
+        SNAPSHOT
+    }
 
-/// @param identity the one that the volume must have
-/// @param copy the id of the copy to make
-public record Part(String volume, VolumeIdentity identity, String copy) {}
+    /// @param identity the one that the volume must have
+    /// @param copy the id of the copy to make
+    public record Part(String volume, VolumeIdentity identity, String copy) {}
 
     /// @param order its id
     /// @param error empty after a success
@@ -49,19 +49,39 @@ public record Part(String volume, VolumeIdentity identity, String copy) {}
 
     public DiskOrder {
         services = List.copyOf(services);
-parts = List.copyOf(parts);
-}
+        parts = List.copyOf(parts);
+    }
 
-public DiskOrder(String id, NodeId node, Kind kind, String volume, @Nullable VolumeIdentity identity, String retained, List<String> services, boolean done, String error) {
-this(id, node, kind, volume, identity, retained, services, done, error, List.of());
-}
+    public DiskOrder(
+            String id,
+            NodeId node,
+            Kind kind,
+            String volume,
+            @Nullable VolumeIdentity identity,
+            String retained,
+            List<String> services,
+            boolean done,
+            String error) {
+        this(id, node, kind, volume, identity, retained, services, done, error, List.of());
+    }
 
-public static DiskOrder snapshot(String id, NodeId node, List<Part> parts) {
-return new DiskOrder(id, node, Kind.SNAPSHOT, parts.getFirst().volume(), null, "", List.of(), false, "", parts);
-}
+    public static DiskOrder snapshot(String id, NodeId node, List<Part> parts) {
+        return new DiskOrder(
+                id,
+                node,
+                Kind.SNAPSHOT,
+                parts.getFirst().volume(),
+                null,
+                "",
+                List.of(),
+                false,
+                "",
+                parts);
+    }
 
     public DiskOrder finished(String problem) {
-        return new DiskOrder(id, node, kind, volume, identity, retained, services, true, problem, parts);
+        return new DiskOrder(
+                id, node, kind, volume, identity, retained, services, true, problem, parts);
     }
 
     public boolean succeeded() {

@@ -62,8 +62,8 @@ public record NodeDescription(
     /// The node carries out {@link DiskOrder}s, and runs volume handovers as the leader.
     public static final String HANDOVERS = "handovers";
 
-/// The node takes snapshots of its volumes for deployments.
-public static final String SNAPSHOTS = "volume-snapshots";
+    /// The node takes snapshots of its volumes for deployments.
+    public static final String SNAPSHOTS = "volume-snapshots";
 
     /// The node follows the cluster's kernel settings, and distributes them as the leader.
     public static final String KERNEL_SETTINGS = "kernel-settings";

@@ -17,7 +17,7 @@ public record NodeVolumes(
         List<String> retained,
         List<String> paths,
         @Nullable VolumeWriters writers,
-List<SnapshotCopy> snapshots) {
+        List<SnapshotCopy> snapshots) {
     /// Stored under the node's id.
     public static final ResourceType<NodeVolumes> KIND =
             new ResourceType<>("node-volumes", NodeVolumes.class, ResourceAccess.INTERNAL);
@@ -28,12 +28,16 @@ List<SnapshotCopy> snapshots) {
         volumes = List.copyOf(volumes);
         retained = List.copyOf(retained);
         paths = List.copyOf(paths);
-snapshots = List.copyOf(snapshots);
-}
+        snapshots = List.copyOf(snapshots);
+    }
 
-public NodeVolumes(List<LocalVolume> volumes, List<String> retained, List<String> paths, @Nullable VolumeWriters writers) {
-this(volumes, retained, paths, writers, List.of());
-}
+    public NodeVolumes(
+            List<LocalVolume> volumes,
+            List<String> retained,
+            List<String> paths,
+            @Nullable VolumeWriters writers) {
+        this(volumes, retained, paths, writers, List.of());
+    }
 
     public NodeVolumes(List<LocalVolume> volumes, List<String> retained) {
         this(volumes, retained, List.of());
@@ -45,11 +49,11 @@ this(volumes, retained, paths, writers, List.of());
 
     public NodeVolumes withWriters(VolumeWriters current) {
         return new NodeVolumes(volumes, retained, paths, current, snapshots);
-}
+    }
 
-public Optional<SnapshotCopy> findSnapshot(String id) {
-return snapshots.stream().filter(each -> each.id().equals(id)).findFirst();
-}
+    public Optional<SnapshotCopy> findSnapshot(String id) {
+        return snapshots.stream().filter(each -> each.id().equals(id)).findFirst();
+    }
 
     /// Describes each piece of data that would be lost with the node.
     public List<String> describeData() {

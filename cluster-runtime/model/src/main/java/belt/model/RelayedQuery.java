@@ -24,7 +24,7 @@ public record RelayedQuery(NodeId node, String target) {
     public static boolean isAllowed(String target) {
         return ALLOWED.matcher(target).matches()
                 || target.equals("/belt/v1/access")
-|| target.matches(SnapshotCost.target("\\w[\\w.-]*"))
+                || target.matches(SnapshotCost.target("\\w[\\w.-]*"))
                 || target.matches("/belt/v1/kernel(\\?preview=[\\w=-]*)?");
     }
 }

@@ -2,7 +2,6 @@ package belt.model;
 
 import java.time.Duration;
 import java.time.Instant;
-
 import java.util.List;
 
 /// A complete retained copy that a node has made for a deployment.

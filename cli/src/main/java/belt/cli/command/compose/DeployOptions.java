@@ -1,12 +1,11 @@
 package belt.cli.command.compose;
 
-import belt.cli.command.stack.DeployRun;
-
 import belt.cli.command.Call;
 import belt.cli.command.Globals;
 import belt.cli.command.Opt;
 import belt.cli.command.PlanHeading;
 import belt.cli.command.Spec;
+import belt.cli.command.stack.DeployRun;
 import belt.cli.problem.CliProblem;
 import belt.client.ClusterClient;
 import belt.client.ServiceSummary;
@@ -68,7 +67,8 @@ final class DeployOptions {
     record Planned(Application application, ProjectPlan project) {}
 
     Spec addTo(Spec spec) {
-        return spec.options(noDeps, build, pull, quietPull, removeOrphans, registryAuth, DeployRun.NO_SNAPSHOT);
+        return spec.options(
+                noDeps, build, pull, quietPull, removeOrphans, registryAuth, DeployRun.NO_SNAPSHOT);
     }
 
     /// Ignores `BELT_NO_BUILD`, which tells the launcher not to build belt itself.

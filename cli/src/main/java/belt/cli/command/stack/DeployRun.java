@@ -1,11 +1,9 @@
 package belt.cli.command.stack;
 
-import belt.cli.command.Opt;
-import belt.operations.applications.stack.snapshot.SnapshotPlanner;
-
 import belt.cli.command.Call;
 import belt.cli.command.Execution;
 import belt.cli.command.LockedRun;
+import belt.cli.command.Opt;
 import belt.cli.command.PlanReview;
 import belt.cli.command.service.RouteReport;
 import belt.cli.term.Interrupts;
@@ -24,6 +22,7 @@ import belt.operations.applications.service.DeploymentProblem;
 import belt.operations.applications.stack.StackSpec;
 import belt.operations.applications.stack.image.ImageLogins;
 import belt.operations.applications.stack.plan.StackPlan;
+import belt.operations.applications.stack.snapshot.SnapshotPlanner;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.invocation.Risk;
 import belt.operations.workspace.plan.Exclusive;
@@ -37,9 +36,11 @@ import org.jspecify.annotations.Nullable;
 
 /// Prints a deployment and asks its questions, for every command that deploys or rolls back a single stack.
 public final class DeployRun {
-    public static final Opt<Boolean> NO_SNAPSHOT = Opt.flag("--no-snapshot").help("do not copy volumes before a migration or a change of image");
+    public static final Opt<Boolean> NO_SNAPSHOT =
+            Opt.flag("--no-snapshot")
+                    .help("do not copy volumes before a migration or a change of image");
 
-private final Call call;
+    private final Call call;
     private final StackSpec stack;
     private final StackPlan plan;
     private final ImageLogins logins;
@@ -60,8 +61,15 @@ private final Call call;
     }
 
     /// The command must have the option {@link #NO_SNAPSHOT}.
-public static DeployRun of(Call call, Application application, StackPlan plan) throws InterruptedException {
-return new DeployRun(call, application.spec(), call.has(NO_SNAPSHOT) ? plan : SnapshotPlanner.addTo(plan, call.apis().recentManager()), application.logins());
+    public static DeployRun of(Call call, Application application, StackPlan plan)
+            throws InterruptedException {
+        return new DeployRun(
+                call,
+                application.spec(),
+                call.has(NO_SNAPSHOT)
+                        ? plan
+                        : SnapshotPlanner.addTo(plan, call.apis().recentManager()),
+                application.logins());
     }
 
     /// Makes the deployment's success depend on these services.

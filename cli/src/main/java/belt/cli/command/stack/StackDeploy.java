@@ -53,7 +53,9 @@ public final class StackDeploy implements Command {
                         prune,
                         resolve,
                         registryAuth,
-                        backupsOnly, DeployRun.NO_SNAPSHOT, detach)
+                        backupsOnly,
+                        DeployRun.NO_SNAPSHOT,
+                        detach)
                 .example(
                         "belt stack deploy -c compose.yaml shop", "show the changes and apply them")
                 .example("belt stack deploy -c compose.yaml --plan shop", "preview the changes")

@@ -1,7 +1,5 @@
 package belt.cli.command.up;
 
-import belt.cli.command.stack.DeployRun;
-
 import belt.cli.command.Call;
 import belt.cli.command.Command;
 import belt.cli.command.Exit;
@@ -12,6 +10,7 @@ import belt.cli.command.Opt;
 import belt.cli.command.PlanHeading;
 import belt.cli.command.Spec;
 import belt.cli.command.UnusedOptions;
+import belt.cli.command.stack.DeployRun;
 import belt.core.BeltException;
 import belt.model.group.GroupLabels;
 import belt.operations.Progress;
@@ -112,9 +111,9 @@ final class Up implements Command {
         PlanHeading.showEnvironment(call, file.source().project().environment());
         List<ProviderType> needs = FileProviders.of(call, file);
         ComposePart compose = readProject(call, file);
-if (call.has(DeployRun.NO_SNAPSHOT)) {
-compose.skipSnapshots();
-}
+        if (call.has(DeployRun.NO_SNAPSHOT)) {
+            compose.skipSnapshots();
+        }
         PlanHeading.show(
                 call, file.source().project(), compose.findCompose(), compose.definedServices());
 

@@ -38,7 +38,7 @@ final class VolumeRm implements Command {
                         "delete the volume's retained copies to free space")
                 .note(
                         "You cannot remove a volume while a service claims it. If the volume's node is down or no"
-                                + " longer exists, only the claim is removed. Copies left by a move or restore remain until they expire.");
+                                + " longer exists, only the claim is removed. The snapshots of deployments are deleted with the volume; copies left by a move or restore remain until they expire.");
     }
 
     @Override

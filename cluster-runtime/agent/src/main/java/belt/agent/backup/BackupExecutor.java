@@ -28,7 +28,7 @@ public final class BackupExecutor implements Executor, AutoCloseable {
             Path engineSocket,
             EngineVolumes volumes,
             BackupSession session,
-PauseLocks pauses,
+            PauseLocks pauses,
             InstantSource clock) {
         this.processes = processes;
         this.host =
@@ -38,7 +38,8 @@ PauseLocks pauses,
                         volumes,
                         session,
                         clock,
-                        new ConcurrentHashMap<>(), pauses);
+                        new ConcurrentHashMap<>(),
+                        pauses);
     }
 
     @Override

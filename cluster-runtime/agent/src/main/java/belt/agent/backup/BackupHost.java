@@ -27,7 +27,7 @@ record BackupHost(
         BackupSession session,
         InstantSource clock,
         Map<String, Semaphore> exclusions,
-PauseLocks pauses) {
+        PauseLocks pauses) {
     private static final Logger LOG = LoggerFactory.getLogger(BackupHost.class);
     private static final Duration CLEANUP_TIMEOUT = Duration.ofMinutes(5);
 
@@ -40,10 +40,14 @@ PauseLocks pauses) {
     }
 
     Programs programs(TaskId task, Duration timeout) {
-return new Programs(directory(task).resolve("scratch"), environment(engineSocket), Deadline.in(timeout), clock);
-}
+        return new Programs(
+                directory(task).resolve("scratch"),
+                environment(engineSocket),
+                Deadline.in(timeout),
+                clock);
+    }
 
-static Map<String, String> environment(Path engineSocket) {
+    static Map<String, String> environment(Path engineSocket) {
         var environment = new HashMap<>(System.getenv());
         environment.keySet().removeIf(name -> !name.matches("(?i)(https?|no)_proxy"));
         environment.putAll(
@@ -58,7 +62,8 @@ static Map<String, String> environment(Path engineSocket) {
     }
 
     DockerWorkloads workloads(TaskId task, Programs programs) {
-        return new DockerWorkloads(programs, volumes, task, directory(task), log(task)::append, pauses);
+        return new DockerWorkloads(
+                programs, volumes, task, directory(task), log(task)::append, pauses);
     }
 
     /// Ends what a run has left behind, and deletes its temporary files.

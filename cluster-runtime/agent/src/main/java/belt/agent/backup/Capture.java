@@ -165,7 +165,7 @@ final class Capture {
             throws IOException, InterruptedException {
         new SqliteLogs(data).clear();
         long bytes = TreeState.of(data).bytes();
-long diskBytes = TreeState.diskBytes(data, restic.programs());
+        long diskBytes = TreeState.diskBytes(data, restic.programs());
         if (Math.max(bytes, diskBytes) < LIVE_PASS_BYTES) {
             return new Source(member, data, diskBytes, "", null);
         }

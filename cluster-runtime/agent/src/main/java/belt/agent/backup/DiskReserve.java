@@ -8,15 +8,15 @@ final class DiskReserve implements Programs.Guard {
     private final Path directory;
     private final long freeBytes;
     private final String subject;
-private boolean reached;
+    private boolean reached;
 
-DiskReserve(Path directory) {
-this(directory, "the data that is not uploaded yet");
-}
+    DiskReserve(Path directory) {
+        this(directory, "the data that is not uploaded yet");
+    }
 
-/// @param subject what is written, for the message
-DiskReserve(Path directory, String subject) {
-this.subject = subject;
+    /// @param subject what is written, for the message
+    DiskReserve(Path directory, String subject) {
+        this.subject = subject;
         this.directory = directory;
         this.freeBytes = directory.toFile().getUsableSpace();
     }

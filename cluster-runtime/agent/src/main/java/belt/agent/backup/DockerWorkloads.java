@@ -2,7 +2,6 @@ package belt.agent.backup;
 
 import belt.agent.volume.LocalVolumes;
 import belt.agent.volume.NodePath;
-import belt.core.Deadline;
 import belt.core.Durations;
 import belt.core.json.JsonObject;
 import belt.core.json.JsonReader;
@@ -12,30 +11,28 @@ import belt.model.TaskId;
 import belt.model.backup.BackupPlan;
 import belt.model.setting.BackupSettings;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 
 /// Finds the volumes of a backup and runs its hooks with the node's `docker` command.
 ///
 /// @param directory the task's directory, where the paused containers are recorded
 record DockerWorkloads(
-        Programs programs, LocalVolumes volumes, TaskId task, Path directory, Consumer<String> log, PauseLocks locks)
+        Programs programs,
+        LocalVolumes volumes,
+        TaskId task,
+        Path directory,
+        Consumer<String> log,
+        PauseLocks locks)
         implements Workloads {
     private static final String COPIES = "copies";
-private static final Duration START_TIMEOUT = Duration.ofMinutes(10);
+    private static final Duration START_TIMEOUT = Duration.ofMinutes(10);
     private static final int MAX_HOOK_LINES = 200;
 
     @Override
@@ -118,19 +115,22 @@ private static final Duration START_TIMEOUT = Duration.ofMinutes(10);
         result.require("the before command of " + settings.volume());
     }
 
-@Override
-public Pause pause(List<String> names, Duration limit) throws IOException, InterruptedException {
-return containers().pause(names, limit);
-}
+    @Override
+    public Pause pause(List<String> names, Duration limit)
+            throws IOException, InterruptedException {
+        return containers().pause(names, limit);
+    }
 
-List<InspectedContainer> users(String name, String selection) throws IOException, InterruptedException {
-return containers().users(name, selection);
-}
+    List<InspectedContainer> users(String name, String selection)
+            throws IOException, InterruptedException {
+        return containers().users(name, selection);
+    }
 
-@Override
-public List<FileMount> fileMounts(String volume, Path data) throws IOException, InterruptedException {
-return containers().fileMounts(volume, data);
-}
+    @Override
+    public List<FileMount> fileMounts(String volume, Path data)
+            throws IOException, InterruptedException {
+        return containers().fileMounts(volume, data);
+    }
 
     @Override
     public Path createCopyDirectory() throws IOException, InterruptedException {
@@ -163,15 +163,15 @@ return containers().fileMounts(volume, data);
     /// Ends the hook and the pause of an interrupted run, and removes its copies.
     void recover() throws IOException, InterruptedException {
         HookProcesses.kill(task);
-containers().resume();
+        containers().resume();
         removeCopies();
     }
 
-private String docker(String... arguments) throws IOException, InterruptedException {
-return containers().docker(arguments);
-}
+    private String docker(String... arguments) throws IOException, InterruptedException {
+        return containers().docker(arguments);
+    }
 
-private VolumeContainers containers() {
-return new VolumeContainers(programs, directory, locks, START_TIMEOUT);
-}
+    private VolumeContainers containers() {
+        return new VolumeContainers(programs, directory, locks, START_TIMEOUT, false);
+    }
 }

@@ -29,14 +29,14 @@ record InspectedContainer(JsonObject json) {
     }
 
     boolean isPaused() {
-return json.flag("State", "Paused");
-}
+        return json.flag("State", "Paused");
+    }
 
-boolean isRestarting() {
-return json.flag("State", "Restarting");
-}
+    boolean isRestarting() {
+        return json.flag("State", "Restarting");
+    }
 
-Instant lastRunning() {
+    Instant lastRunning() {
         return isRunning() ? Instant.MAX : json.time("State", "FinishedAt");
     }
 

@@ -2,9 +2,8 @@ package belt.agent.backup;
 
 import java.util.Collections;
 import java.util.HashSet;
-import java.util.Set;
-
 import java.util.List;
+import java.util.Set;
 
 /// Lets one backup or snapshot at a time pause a container, because the first to finish would resume it under the other. The monitor guards
 /// the set.

@@ -2,31 +2,30 @@ package belt.agent.backup;
 
 import belt.agent.bind.AdoptedContent;
 import belt.agent.problem.AgentProblem;
-import java.util.ArrayList;
-import java.util.concurrent.atomic.AtomicLong;
+import belt.agent.volume.VolumeCopier;
 import belt.core.BeltException;
 import belt.core.ByteSize;
-import belt.linux.Command;
 import belt.core.Deadline;
-import java.time.Duration;
 import belt.core.Durations;
-import java.nio.file.Files;
-import java.io.IOException;
-import java.time.Instant;
-import java.time.InstantSource;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import java.util.Map;
-import java.nio.file.NoSuchFileException;
-import java.util.Objects;
-import java.util.Optional;
-import java.nio.file.Path;
+import belt.linux.Command;
 import belt.model.ProjectMount;
 import belt.model.SnapshotCost;
-import java.util.stream.Stream;
-import belt.agent.volume.VolumeCopier;
-
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// Copies large volumes while their containers run, and then pauses the containers to copy the changes and the small volumes. Thread-safe.
 public final class PausingCopier implements VolumeCopier {
@@ -34,7 +33,10 @@ public final class PausingCopier implements VolumeCopier {
 
     private static final Duration MAX_PAUSE = Duration.ofSeconds(30);
     private static final Duration TIMEOUT = Duration.ofMinutes(30);
-    private static final Duration START_TIMEOUT = Duration.ofMinutes(2);
+
+    /// A container that never becomes healthy must not hold up the deployment that repairs it.
+    private static final Duration START_TIMEOUT = Duration.ofSeconds(15);
+
     private static final int ATTEMPTS = 3;
 
     /// After a longer live pass, another one picks up the files that have changed meanwhile.
@@ -60,7 +62,11 @@ public final class PausingCopier implements VolumeCopier {
     private final PauseLocks locks;
     private final InstantSource clock;
 
-    PausingCopier(Path directory, Map<String, String> environment, PauseLocks locks, InstantSource clock) {
+    PausingCopier(
+            Path directory,
+            Map<String, String> environment,
+            PauseLocks locks,
+            InstantSource clock) {
         this.directory = directory;
         this.environment = environment;
         this.locks = locks;
@@ -70,10 +76,14 @@ public final class PausingCopier implements VolumeCopier {
     /// Also resumes, in the background, the containers that an earlier beltd has left paused.
     ///
     /// @param directory holds a directory for each run
-    public static PausingCopier open(Path directory, Path engineSocket, PauseLocks locks, InstantSource clock) {
-        var copier = new PausingCopier(directory, BackupHost.environment(engineSocket), locks, clock);
+    public static PausingCopier open(
+            Path directory, Path engineSocket, PauseLocks locks, InstantSource clock) {
+        var copier =
+                new PausingCopier(directory, BackupHost.environment(engineSocket), locks, clock);
         for (String name : Objects.requireNonNullElse(directory.toFile().list(), new String[0])) {
-            Thread.ofVirtual().name("snapshot-cleanup").start(() -> copier.recover(directory.resolve(name)));
+            Thread.ofVirtual()
+                    .name("snapshot-cleanup")
+                    .start(() -> copier.recover(directory.resolve(name)));
         }
         return copier;
     }
@@ -105,49 +115,59 @@ public final class PausingCopier implements VolumeCopier {
     }
 
     private VolumeContainers containers(Programs programs) {
-        return new VolumeContainers(programs, programs.scratch(), locks, START_TIMEOUT);
+        return new VolumeContainers(programs, programs.scratch(), locks, START_TIMEOUT, true);
     }
 
     @Override
     public SnapshotCost measure(String volume, Path data) throws IOException, InterruptedException {
-        if (Stream.of(environment.getOrDefault("PATH", "").split(":")).noneMatch(each -> Files.isExecutable(Path.of(each, "docker")))) {
+        if (Stream.of(environment.getOrDefault("PATH", "").split(":"))
+                .noneMatch(each -> Files.isExecutable(Path.of(each, "docker")))) {
             return SnapshotCost.impossible(volume, "its node lacks the docker CLI");
         }
         var files = new AtomicLong();
         var activeBytes = new AtomicLong();
         Instant recently = clock.instant().minus(ACTIVE);
         try {
-            TreeState.walk(data, (_, attributes, changed) -> {
-                if (files.incrementAndGet() > MAX_FILES) {
-                    throw new TooManyFiles();
-                }
-                activeBytes.addAndGet(changed.isAfter(recently) ? attributes.size() : 0);
-            });
+            TreeState.walk(
+                    data,
+                    (_, attributes, changed) -> {
+                        if (files.incrementAndGet() > MAX_FILES) {
+                            throw new TooManyFiles();
+                        }
+                        activeBytes.addAndGet(changed.isAfter(recently) ? attributes.size() : 0);
+                    });
         } catch (TooManyFiles _) {
-            return SnapshotCost.impossible(volume, "it has more than " + MAX_FILES + " files, so the pause would be long");
+            return SnapshotCost.impossible(
+                    volume, "it has more than " + MAX_FILES + " files, so the pause would be long");
         }
         Programs programs = programs(data.getRoot());
         long bytes = TreeState.diskBytes(data, programs);
         long active = Math.min(bytes, activeBytes.get());
         String obstacle = "";
         if ((bytes > MAX_BYTES || active > MAX_ACTIVE_BYTES) && !canClone(data, programs)) {
-            obstacle = bytes > MAX_BYTES
-                    ? "it has %s, and without reflinks the limit is %s".formatted(new ByteSize(bytes), new ByteSize(MAX_BYTES))
-                    : "%s of its files are changing, so the pause would be long without reflinks".formatted(new ByteSize(active));
+            obstacle =
+                    bytes > MAX_BYTES
+                            ? "it has %s, and without reflinks the limit is %s"
+                                    .formatted(new ByteSize(bytes), new ByteSize(MAX_BYTES))
+                            : "%s of its files are changing, so the pause would be long without reflinks"
+                                    .formatted(new ByteSize(active));
         }
         return new SnapshotCost(volume, obstacle, true, bytes, data.toFile().getUsableSpace());
     }
 
-    private static boolean canClone(Path data, Programs programs) throws IOException, InterruptedException {
+    private static boolean canClone(Path data, Programs programs)
+            throws IOException, InterruptedException {
         Path files = new AdoptedContent(data).find().orElse(data);
         if (!Files.getAttribute(files, "unix:dev").equals(Files.getAttribute(data, "unix:dev"))) {
             return false;
         }
-        Path probe = Files.createTempFile(Objects.requireNonNull(data.getParent()), ".belt-probe", "");
+        Path probe =
+                Files.createTempFile(Objects.requireNonNull(data.getParent()), ".belt-probe", "");
         Path clone = Path.of(probe + "~");
         try {
             Files.write(probe, new byte[1]);
-            return programs.run("cp", "--reflink=always", probe.toString(), clone.toString()).succeeded();
+            return programs.run("cp", "--reflink=always", probe.toString(), clone.toString())
+                    .succeeded();
         } finally {
             Files.deleteIfExists(clone);
             Files.delete(probe);
@@ -160,20 +180,28 @@ public final class PausingCopier implements VolumeCopier {
         try {
             return copy(parts, programs(run));
         } catch (BackupFailure e) {
-            throw new BeltException.OperationFailed(AgentProblem.VOLUME_COPY, BackupFailure.describe(e), e);
+            throw new BeltException.OperationFailed(
+                    AgentProblem.VOLUME_COPY, BackupFailure.describe(e), e);
         } finally {
             Thread.ofVirtual().name("snapshot-cleanup").start(() -> recover(run));
         }
     }
 
-    private Moment copy(List<Part> parts, Programs programs) throws IOException, InterruptedException {
+    private Moment copy(List<Part> parts, Programs programs)
+            throws IOException, InterruptedException {
         var sources = new ArrayList<Source>();
         for (Part part : parts) {
             long bytes = TreeState.diskBytes(part.data(), programs);
             boolean patches = bytes >= Capture.LIVE_PASS_BYTES && !canClone(part.data(), programs);
-            sources.add(new Source(part, new TreeCopy(part.data(), part.copy(), patches ? bytes : 0), bytes));
+            sources.add(
+                    new Source(
+                            part,
+                            new TreeCopy(part.data(), part.copy(), patches ? bytes : 0),
+                            bytes));
         }
-        var reserve = new DiskReserve(Objects.requireNonNull(parts.getFirst().copy().getParent()), "the copy");
+        var reserve =
+                new DiskReserve(
+                        Objects.requireNonNull(parts.getFirst().copy().getParent()), "the copy");
         reserve.require(sources.stream().mapToLong(Source::bytes).sum());
         Programs guarded = programs.guardedBy(reserve);
 
@@ -192,10 +220,12 @@ public final class PausingCopier implements VolumeCopier {
                 return moment.get();
             }
         }
-        throw new BackupFailure("files kept changing while the containers were paused; stop the other writer");
+        throw new BackupFailure(
+                "files kept changing while the containers were paused; stop the other writer");
     }
 
-    private static void copyLive(List<Source> sources, Programs programs) throws IOException, InterruptedException {
+    private static void copyLive(List<Source> sources, Programs programs)
+            throws IOException, InterruptedException {
         for (Source source : sources) {
             if (source.bytes() >= Capture.LIVE_PASS_BYTES) {
                 source.tree().copyLive(programs);
@@ -204,7 +234,8 @@ public final class PausingCopier implements VolumeCopier {
     }
 
     /// @return empty if the files did not stand still
-    private Optional<Moment> pauseAndCopy(List<Source> sources, VolumeContainers containers, Programs programs)
+    private Optional<Moment> pauseAndCopy(
+            List<Source> sources, VolumeContainers containers, Programs programs)
             throws IOException, InterruptedException {
         var mounts = new ArrayList<List<Workloads.FileMount>>();
         for (Source source : sources) {
@@ -213,7 +244,9 @@ public final class PausingCopier implements VolumeCopier {
         Instant taken;
         long beganNanos;
         boolean still;
-        try (var _ = containers.pause(sources.stream().map(each -> each.part().volume()).toList(), MAX_PAUSE)) {
+        try (var _ =
+                containers.pause(
+                        sources.stream().map(each -> each.part().volume()).toList(), MAX_PAUSE)) {
             taken = clock.instant();
             beganNanos = System.nanoTime();
             Programs bounded = programs.within(MAX_PAUSE);
@@ -227,14 +260,20 @@ public final class PausingCopier implements VolumeCopier {
                 still = false;
             }
             if (bounded.deadline().passed()) {
-                throw new BackupFailure("the changed files were not copied within a pause of " + Durations.text(MAX_PAUSE));
+                throw new BackupFailure(
+                        "the changed files were not copied within a pause of "
+                                + Durations.text(MAX_PAUSE));
             }
         }
         Duration pause = Duration.ofNanos(System.nanoTime() - beganNanos);
-        return still ? Optional.of(new Moment(taken, pause, sources.stream().map(Source::bytes).toList())) : Optional.empty();
+        return still
+                ? Optional.of(
+                        new Moment(taken, pause, sources.stream().map(Source::bytes).toList()))
+                : Optional.empty();
     }
 
-    private static boolean copyStill(List<Source> sources, List<List<Workloads.FileMount>> mounts, Programs bounded)
+    private static boolean copyStill(
+            List<Source> sources, List<List<Workloads.FileMount>> mounts, Programs bounded)
             throws IOException, InterruptedException {
         for (int i = 0; i < sources.size(); i++) {
             Source source = sources.get(i);
@@ -247,12 +286,17 @@ public final class PausingCopier implements VolumeCopier {
     }
 
     /// The single files that containers mount from the volume of a bind mount, with their paths in the copy.
-    private static List<Workloads.FileMount> fileMounts(Part part, VolumeContainers containers) throws IOException, InterruptedException {
+    private static List<Workloads.FileMount> fileMounts(Part part, VolumeContainers containers)
+            throws IOException, InterruptedException {
         if (!part.volume().contains(ProjectMount.VOLUME_INFIX)) {
             return List.of();
         }
         return containers.fileMounts(part.volume(), part.data()).stream()
-                .map(mount -> new Workloads.FileMount(part.copy().resolve(part.data().relativize(mount.file())), mount.container(), mount.target()))
+                .map(mount ->
+                        new Workloads.FileMount(
+                                part.copy().resolve(part.data().relativize(mount.file())),
+                                mount.container(),
+                                mount.target()))
                 .toList();
     }
 

@@ -1,31 +1,30 @@
 package belt.agent.backup;
 
 import belt.agent.bind.AdoptedContent;
-import java.util.ArrayList;
-import java.util.Arrays;
-import java.nio.ByteBuffer;
-import java.nio.file.FileSystemException;
-import java.nio.file.Files;
-import java.io.IOException;
-import java.time.Instant;
-import java.io.InterruptedIOException;
-import java.nio.file.LinkOption;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
-import java.util.Optional;
-import java.nio.file.Path;
 import belt.model.ProjectMount;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.FileSystemException;
+import java.nio.file.FileVisitResult;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.SimpleFileVisitor;
 import java.nio.file.StandardOpenOption;
-import java.util.stream.Stream;
-
-import java.util.List;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileTime;
-import java.nio.channels.FileChannel;
-import java.nio.file.FileVisitResult;
-import java.nio.file.SimpleFileVisitor;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// Brings a copy of a volume up to date, in passes. Each deletes from the copy what may have changed since the previous one, and has `cp`
 /// add what is missing. A file has not changed if it has the same inode and change time, and that time is before the flush that preceded the
@@ -61,14 +60,21 @@ final class TreeCopy {
     void copyLive(Programs programs) throws IOException, InterruptedException {
         Path files = Objects.requireNonNullElse(adopted, data);
         // tmpfs is never flushed, so its file times say nothing about mapped writes.
-        Instant flushed = Files.getFileStore(files).type().equals("tmpfs") ? Instant.MIN : programs.clock().instant().minus(Capture.TIME_MARGIN);
+        Instant flushed =
+                Files.getFileStore(files).type().equals("tmpfs")
+                        ? Instant.MIN
+                        : programs.clock().instant().minus(Capture.TIME_MARGIN);
         programs.run("sync", "-f", files.toString()).require("flushing " + files);
         LongStream.Builder resting = LongStream.builder();
-        TreeState.walk(data, (path, attributes, changed) -> {
-            if (changed.isBefore(flushed)) {
-                resting.add(fingerprint(path, attributes.fileKey(), attributes.size(), changed));
-            }
-        });
+        TreeState.walk(
+                data,
+                (path, attributes, changed) -> {
+                    if (changed.isBefore(flushed)) {
+                        resting.add(
+                                fingerprint(
+                                        path, attributes.fileKey(), attributes.size(), changed));
+                    }
+                });
         removeChanged(programs, false);
         settled = resting.build().sorted().toArray();
         Programs.Result result = copyMissing(programs);
@@ -85,15 +91,28 @@ final class TreeCopy {
         copyMissing(programs).require("copying the files of " + data);
     }
 
-    private Programs.Result copyMissing(Programs programs) throws IOException, InterruptedException {
+    private Programs.Result copyMissing(Programs programs)
+            throws IOException, InterruptedException {
         return programs.runInVolume(
                 Objects.requireNonNull(data.getParent()),
-                List.of("cp", "-auT", "--reflink=auto", "./" + data.getFileName(), copy.toString()));
+                List.of(
+                        "cp",
+                        "-auT",
+                        "--reflink=auto",
+                        "./" + data.getFileName(),
+                        copy.toString()));
     }
 
     private static long fingerprint(Path path, @Nullable Object inode, long size, Instant changed) {
         long hash = 0;
-        for (long part : new long[] {path.hashCode(), Objects.hashCode(inode), size, changed.getEpochSecond(), changed.getNano()}) {
+        for (long part :
+                new long[] {
+                    path.hashCode(),
+                    Objects.hashCode(inode),
+                    size,
+                    changed.getEpochSecond(),
+                    changed.getNano()
+                }) {
             hash = Long.rotateLeft((hash ^ part) * 0x9e3779b97f4a7c15L, 29);
         }
         return hash;
@@ -109,45 +128,54 @@ final class TreeCopy {
     /// @return the changed files that it has left for {@link #patch}
     private List<Path> removeChanged(Programs programs, boolean patching) throws IOException {
         var patches = new ArrayList<Path>();
-        Files.walkFileTree(copy, new SimpleFileVisitor<>() {
-            /// The outermost directory that the source no longer has. A link may be in its place, and must not be followed.
-            private @Nullable Path gone;
+        Files.walkFileTree(
+                copy,
+                new SimpleFileVisitor<>() {
+                    /// The outermost directory that the source no longer has. A link may be in its place, and must not be followed.
+                    private @Nullable Path gone;
 
-            @Override
-            public FileVisitResult preVisitDirectory(Path directory, BasicFileAttributes own) {
-                if (gone == null && !directory.equals(copy) && !Files.isDirectory(sourceOf(directory), LinkOption.NOFOLLOW_LINKS)) {
-                    gone = directory;
-                }
-                return FileVisitResult.CONTINUE;
-            }
+                    @Override
+                    public FileVisitResult preVisitDirectory(
+                            Path directory, BasicFileAttributes own) {
+                        if (gone == null
+                                && !directory.equals(copy)
+                                && !Files.isDirectory(
+                                        sourceOf(directory), LinkOption.NOFOLLOW_LINKS)) {
+                            gone = directory;
+                        }
+                        return FileVisitResult.CONTINUE;
+                    }
 
-            @Override
-            public FileVisitResult visitFile(Path file, BasicFileAttributes own) throws IOException {
-                requireTime(programs);
-                Original original = gone == null ? Original.find(sourceOf(file)).orElse(null) : null;
-                if (original != null && isCurrent(original, own)) {
-                    return FileVisitResult.CONTINUE;
-                }
-                if (patching && original != null && isPatchable(original, file, own)) {
-                    patches.add(file);
-                } else {
-                    Files.delete(file);
-                }
-                return FileVisitResult.CONTINUE;
-            }
+                    @Override
+                    public FileVisitResult visitFile(Path file, BasicFileAttributes own)
+                            throws IOException {
+                        requireTime(programs);
+                        Original original =
+                                gone == null ? Original.find(sourceOf(file)).orElse(null) : null;
+                        if (original != null && isCurrent(original, own)) {
+                            return FileVisitResult.CONTINUE;
+                        }
+                        if (patching && original != null && isPatchable(original, file, own)) {
+                            patches.add(file);
+                        } else {
+                            Files.delete(file);
+                        }
+                        return FileVisitResult.CONTINUE;
+                    }
 
-            @Override
-            public FileVisitResult postVisitDirectory(Path directory, @Nullable IOException problem) throws IOException {
-                if (problem != null) {
-                    throw problem;
-                }
-                if (gone != null) {
-                    Files.delete(directory);
-                    gone = directory.equals(gone) ? null : gone;
-                }
-                return FileVisitResult.CONTINUE;
-            }
-        });
+                    @Override
+                    public FileVisitResult postVisitDirectory(
+                            Path directory, @Nullable IOException problem) throws IOException {
+                        if (problem != null) {
+                            throw problem;
+                        }
+                        if (gone != null) {
+                            Files.delete(directory);
+                            gone = directory.equals(gone) ? null : gone;
+                        }
+                        return FileVisitResult.CONTINUE;
+                    }
+                });
         return patches;
     }
 
@@ -156,16 +184,27 @@ final class TreeCopy {
         static Optional<Original> find(Path file) throws IOException {
             Map<String, Object> found;
             try {
-                found = Files.readAttributes(file, "unix:fileKey,size,ctime,lastModifiedTime,nlink,isRegularFile", LinkOption.NOFOLLOW_LINKS);
+                found =
+                        Files.readAttributes(
+                                file,
+                                "unix:fileKey,size,ctime,lastModifiedTime,nlink,isRegularFile",
+                                LinkOption.NOFOLLOW_LINKS);
             } catch (FileSystemException _) {
                 return Optional.empty(); // copying it again finds any other problem
             }
             long size = (long) Objects.requireNonNull(found.get("size"));
-            return Optional.of(new Original(
-                    TreeCopy.fingerprint(file, found.get("fileKey"), size, ((FileTime) Objects.requireNonNull(found.get("ctime"))).toInstant()),
-                    size,
-                    (FileTime) Objects.requireNonNull(found.get("lastModifiedTime")),
-                    Objects.equals(found.get("isRegularFile"), true) && Objects.equals(found.get("nlink"), 1)));
+            return Optional.of(
+                    new Original(
+                            TreeCopy.fingerprint(
+                                    file,
+                                    found.get("fileKey"),
+                                    size,
+                                    ((FileTime) Objects.requireNonNull(found.get("ctime")))
+                                            .toInstant()),
+                            size,
+                            (FileTime) Objects.requireNonNull(found.get("lastModifiedTime")),
+                            Objects.equals(found.get("isRegularFile"), true)
+                                    && Objects.equals(found.get("nlink"), 1)));
         }
     }
 
@@ -176,7 +215,8 @@ final class TreeCopy {
                 && original.modified().equals(own.lastModifiedTime());
     }
 
-    private boolean isPatchable(Original original, Path file, BasicFileAttributes own) throws IOException {
+    private boolean isPatchable(Original original, Path file, BasicFileAttributes own)
+            throws IOException {
         return original.single()
                 && own.isRegularFile()
                 && own.size() >= PATCH_BYTES
@@ -189,8 +229,11 @@ final class TreeCopy {
         Path source = sourceOf(file);
         ByteBuffer wanted = ByteBuffer.allocateDirect(BLOCK_BYTES);
         ByteBuffer present = ByteBuffer.allocateDirect(BLOCK_BYTES);
-        try (FileChannel from = FileChannel.open(source, StandardOpenOption.READ, LinkOption.NOFOLLOW_LINKS);
-                FileChannel to = FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
+        try (FileChannel from =
+                        FileChannel.open(
+                                source, StandardOpenOption.READ, LinkOption.NOFOLLOW_LINKS);
+                FileChannel to =
+                        FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
             long size = from.size();
             to.truncate(size);
             for (long at = 0; at < size; at += BLOCK_BYTES) {
@@ -204,7 +247,8 @@ final class TreeCopy {
             }
         }
         // A name in an unknown encoding does not survive as an argument.
-        if (!programs.run("cp", "-aT", "--attributes-only", source.toString(), file.toString()).succeeded()
+        if (!programs.run("cp", "-aT", "--attributes-only", source.toString(), file.toString())
+                        .succeeded()
                 || !Files.getLastModifiedTime(file).equals(Files.getLastModifiedTime(source))) {
             Files.delete(file);
         }
@@ -239,7 +283,8 @@ final class TreeCopy {
             return;
         }
         for (Path entry : entries) {
-            if (Files.isRegularFile(entry, LinkOption.NOFOLLOW_LINKS) || Files.isDirectory(entry, LinkOption.NOFOLLOW_LINKS)) {
+            if (Files.isRegularFile(entry, LinkOption.NOFOLLOW_LINKS)
+                    || Files.isDirectory(entry, LinkOption.NOFOLLOW_LINKS)) {
                 try (FileChannel file = FileChannel.open(entry)) {
                     file.force(true);
                 }

@@ -40,12 +40,15 @@ record TreeState(long bytes, long fingerprint) {
     }
 
     /// The space that a volume's files take. du reports an error if a file vanishes, and still prints the total.
-static long diskBytes(Path data, Programs programs) throws IOException, InterruptedException {
-String kibibytes = programs.run("du", "-sk", new AdoptedContent(data).find().orElse(data).toString()).out().replaceFirst("(?s)\\D.*", "");
-return kibibytes.isEmpty() ? of(data).bytes() : Long.parseLong(kibibytes) * 1024;
-}
+    static long diskBytes(Path data, Programs programs) throws IOException, InterruptedException {
+        String kibibytes =
+                programs.run("du", "-sk", new AdoptedContent(data).find().orElse(data).toString())
+                        .out()
+                        .replaceFirst("(?s)\\D.*", "");
+        return kibibytes.isEmpty() ? of(data).bytes() : Long.parseLong(kibibytes) * 1024;
+    }
 
-/// Makes the final pass and the next live pass read the recently changed files again. A write through a memory mapping updates the file's times only if the
+    /// Makes the final pass and the next live pass read the recently changed files again. A write through a memory mapping updates the file's times only if the
     /// page was clean, so such a file can differ from what restic has read under the same times.
     ///
     /// @param flushed a time before the whole file system was last flushed

@@ -1,84 +1,87 @@
 package belt.agent.backup;
 
-import java.util.List;
-import belt.agent.volume.LocalVolumes;
-import belt.agent.volume.NodePath;
+import belt.agent.backup.Workloads.FileMount;
+import belt.agent.backup.Workloads.Pause;
 import belt.core.Deadline;
-import belt.core.Durations;
 import belt.core.json.JsonObject;
 import belt.core.json.JsonReader;
-import belt.model.LocalVolume;
 import belt.model.ProjectMount;
-import belt.model.TaskId;
-import belt.model.backup.BackupPlan;
-import belt.model.setting.BackupSettings;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
-import java.util.Optional;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 import java.util.stream.Gatherers;
 import java.util.stream.Stream;
-import belt.agent.backup.Workloads.FileMount;
-import belt.agent.backup.Workloads.Pause;
 
 /// Finds and pauses the containers of volumes with the node's `docker` command, which can resume them after beltd has died.
 ///
 /// @param directory where the paused containers are recorded
 /// @param startTimeout how long a pause waits for containers that are starting
-record VolumeContainers(Programs programs, Path directory, PauseLocks locks, Duration startTimeout) {
-private static final String PAUSED = "paused";
-private static final Duration ENGINE_TIMEOUT = Duration.ofMinutes(1);
-private static final int PAUSE_ATTEMPTS = 3;
+/// @param pausesStarting whether it then pauses them anyway, instead of failing
+record VolumeContainers(
+        Programs programs,
+        Path directory,
+        PauseLocks locks,
+        Duration startTimeout,
+        boolean pausesStarting) {
+    private static final String PAUSED = "paused";
+    private static final Duration ENGINE_TIMEOUT = Duration.ofMinutes(1);
+    private static final int PAUSE_ATTEMPTS = 3;
 
     /// Keeps the output of `docker inspect` below the limit of {@link Programs}.
     private static final int INSPECT_BATCH = 20;
 
-/// Pauses the containers that can write to the volumes, after any other pause of them has ended.
-Pause pause(List<String> names, Duration limit) throws IOException, InterruptedException {
-for (int attempt = 1; ; attempt++) {
-List<InspectedContainer> writers = awaitStartedWriters(names);
-try {
-return pauseExclusively(writers, limit);
-} catch (BackupFailure e) {
-// A container may have stopped since it was listed.
-if (attempt == PAUSE_ATTEMPTS) {
-throw e;
-}
-}
-}
-}
+    /// Pauses the containers that can write to the volumes, after any other pause of them has ended.
+    Pause pause(List<String> names, Duration limit) throws IOException, InterruptedException {
+        for (int attempt = 1; ; attempt++) {
+            List<InspectedContainer> writers = awaitStartedWriters(names);
+            try {
+                return pauseExclusively(writers, limit);
+            } catch (BackupFailure e) {
+                // A container may have stopped since it was listed.
+                if (attempt == PAUSE_ATTEMPTS) {
+                    throw e;
+                }
+            }
+        }
+    }
 
-private Pause pauseExclusively(List<InspectedContainer> writers, Duration limit) throws IOException, InterruptedException {
-List<String> ids = writers.stream().map(InspectedContainer::id).distinct().toList();
-locks.acquire(ids);
-boolean handedOver = false;
-try {
-// One that is still paused was paused by the operator, and has to stay so.
-List<String> running = writers.stream().anyMatch(InspectedContainer::isPaused) ? docker("ps", "-q", "--no-trunc", "-f", "status=running").lines().filter(ids::contains).toList() : ids;
-Pause pause = running.isEmpty() ? () -> {} : pauseContainers(running, limit);
-handedOver = true;
-return () -> {
-try {
-pause.close();
-} finally {
-locks.release(ids);
-}
-};
-} finally {
-if (!handedOver) {
-locks.release(ids);
-}
-}
-}
+    private Pause pauseExclusively(List<InspectedContainer> writers, Duration limit)
+            throws IOException, InterruptedException {
+        List<String> ids = writers.stream().map(InspectedContainer::id).distinct().toList();
+        locks.acquire(ids);
+        boolean handedOver = false;
+        try {
+            // One that is still paused was paused by the operator, and has to stay so.
+            List<String> running =
+                    writers.stream().anyMatch(InspectedContainer::isPaused)
+                            ? docker("ps", "-q", "--no-trunc", "-f", "status=running")
+                                    .lines()
+                                    .filter(ids::contains)
+                                    .toList()
+                            : ids;
+            Pause pause = running.isEmpty() ? () -> {} : pauseContainers(running, limit);
+            handedOver = true;
+            return () -> {
+                try {
+                    pause.close();
+                } finally {
+                    locks.release(ids);
+                }
+            };
+        } finally {
+            if (!handedOver) {
+                locks.release(ids);
+            }
+        }
+    }
 
     private Pause pauseContainers(List<String> containers, Duration limit)
             throws IOException, InterruptedException {
@@ -135,15 +138,18 @@ locks.release(ids);
             var writers = new ArrayList<InspectedContainer>();
             for (String name : names) {
                 for (InspectedContainer each : users(name, "--no-trunc")) {
-if (!each.isRestarting() && each.mountsOf(name).stream().anyMatch(InspectedContainer::isWritable)) {
+                    if (!each.isRestarting()
+                            && each.mountsOf(name).stream()
+                                    .anyMatch(InspectedContainer::isWritable)) {
                         writers.add(each);
                     }
                 }
             }
-            if (writers.stream().noneMatch(InspectedContainer::isStarting)) {
+            if (writers.stream().noneMatch(InspectedContainer::isStarting)
+                    || (pausesStarting && deadline.passed())) {
                 return writers;
-}
-} while (deadline.pause(Duration.ofSeconds(1)));
+            }
+        } while (deadline.pause(Duration.ofSeconds(1)) || pausesStarting);
         throw new BackupFailure(
                 "a container that uses " + String.join(", ", names) + " is still starting");
     }
@@ -183,8 +189,7 @@ if (!each.isRestarting() && each.mountsOf(name).stream().anyMatch(InspectedConta
         return users;
     }
 
-    List<FileMount> fileMounts(String volume, Path data)
-            throws IOException, InterruptedException {
+    List<FileMount> fileMounts(String volume, Path data) throws IOException, InterruptedException {
         var mounts = new ArrayList<FileMount>();
         var seen = new HashSet<Path>();
         for (InspectedContainer container :
@@ -200,8 +205,8 @@ if (!each.isRestarting() && each.mountsOf(name).stream().anyMatch(InspectedConta
         return mounts;
     }
 
-/// Ends the pause of an interrupted run.
-void resume() throws IOException, InterruptedException {
+    /// Ends the pause of an interrupted run.
+    void resume() throws IOException, InterruptedException {
         Path record = directory.resolve(PAUSED);
         if (Files.exists(record)) {
             List<String> recorded = Files.readAllLines(record);
@@ -214,7 +219,7 @@ void resume() throws IOException, InterruptedException {
             }
             Files.deleteIfExists(record);
         }
-}
+    }
 
     String docker(String... arguments) throws IOException, InterruptedException {
         return programs.within(ENGINE_TIMEOUT)

@@ -178,7 +178,7 @@ public final class NodeDescriber {
         if (engine != null) {
             features.add(NodeDescription.IMAGES);
             features.add(NodeDescription.REGISTRY_IMAGES);
-features.add(NodeDescription.SNAPSHOTS);
+            features.add(NodeDescription.SNAPSHOTS);
         }
         if (lacksRestic) {
             features.add(NodeDescription.LACKS_RESTIC);

@@ -1,7 +1,5 @@
 package belt.agent.volume;
 
-import belt.model.SnapshotCopy;
-
 import belt.agent.problem.AgentProblem;
 import belt.api.VolumeMessage;
 import belt.core.BeltException;
@@ -9,6 +7,7 @@ import belt.model.DiskOrder;
 import belt.model.LocalVolume;
 import belt.model.NodeId;
 import belt.model.NodeVolumes;
+import belt.model.SnapshotCopy;
 import belt.model.TaskVolume;
 import belt.model.VolumeClaim;
 import belt.model.VolumeIdentity;
@@ -131,7 +130,7 @@ public final class ClaimReconciler {
                 }
             }
             changed |= keepSnapshots(reply);
-results = carryOut(reply, held, failures);
+            results = carryOut(reply, held, failures);
             if ((!changed && results.isEmpty()) || round == MAX_ROUNDS) {
                 disk.expire(reply.claims(), reply.conflicts().keySet());
                 return new Outcome(node, held, reply, failures);
@@ -140,17 +139,17 @@ results = carryOut(reply, held, failures);
     }
 
     /// A snapshot that cannot be deleted must not keep tasks from starting.
-private boolean keepSnapshots(VolumeMessage.VolumeClaims reply) throws InterruptedException {
-SnapshotCopy.Wanted wanted = reply.snapshots();
-try {
-return wanted != null && disk.keepSnapshots(wanted);
-} catch (BeltException e) {
-LOG.warn("{}", e.getMessage());
-return false;
-}
-}
+    private boolean keepSnapshots(VolumeMessage.VolumeClaims reply) throws InterruptedException {
+        SnapshotCopy.Wanted wanted = reply.snapshots();
+        try {
+            return wanted != null && disk.keepSnapshots(wanted);
+        } catch (BeltException e) {
+            LOG.warn("{}", e.getMessage());
+            return false;
+        }
+    }
 
-/// An order that has to wait gets no result.
+    /// An order that has to wait gets no result.
     private List<DiskOrder.Result> carryOut(
             VolumeMessage.VolumeClaims reply, NodeVolumes held, Map<String, String> failures)
             throws InterruptedException {

@@ -1,7 +1,5 @@
 package belt.agent.volume;
 
-import belt.core.Outcome;
-
 import belt.agent.problem.AgentProblem;
 import belt.agent.task.VolumeCheck;
 import belt.agent.timer.Timer;
@@ -81,7 +79,7 @@ public final class ClaimSync implements VolumeCheck, AutoCloseable {
     public void start() {
         if (disk != null) {
             disk.whenOrderFinishes(this::changed);
-schedulePoll(disk);
+            schedulePoll(disk);
         }
     }
 

@@ -104,15 +104,12 @@ final class CopyStore {
 
     /// Writes the metadata of a new copy. The caller supplies its data.
     Copy add(CopyMetadata metadata) throws IOException, InterruptedException {
-return add(RandomId.next().substring(0, 12), metadata);
-}
+        return add(RandomId.next().substring(0, 12), metadata);
+    }
 
-Copy add(String id, CopyMetadata metadata) throws IOException, InterruptedException {
+    Copy add(String id, CopyMetadata metadata) throws IOException, InterruptedException {
         Path root = root();
-        var copy =
-                new Copy(
-                        Files.createDirectory(root.resolve(id)),
-                        metadata);
+        var copy = new Copy(Files.createDirectory(root.resolve(id)), metadata);
         copy.update(metadata);
         AtomicFile.syncFolder(root);
         return copy;

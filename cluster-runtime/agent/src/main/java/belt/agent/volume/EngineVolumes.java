@@ -1,9 +1,5 @@
 package belt.agent.volume;
 
-import belt.model.LocalVolume;
-import belt.model.SnapshotCopy;
-import belt.model.SnapshotCost;
-
 import belt.agent.ingress.PortUsers;
 import belt.core.BeltException;
 import belt.engine.ComposeCatalog;
@@ -12,11 +8,14 @@ import belt.engine.EngineVolume;
 import belt.engine.VolumeCatalog;
 import belt.model.DiskOrder;
 import belt.model.InactiveCopy;
+import belt.model.LocalVolume;
 import belt.model.Mount;
 import belt.model.NodeVolumes;
 import belt.model.ProjectMount;
 import belt.model.ServiceSpec;
 import belt.model.ServiceVolumes;
+import belt.model.SnapshotCopy;
+import belt.model.SnapshotCost;
 import belt.model.VolumeClaim;
 import belt.model.VolumeIdentity;
 import belt.model.VolumeWriter;
@@ -48,17 +47,17 @@ public final class EngineVolumes implements LocalVolumes {
     private final VolumeStaging staging;
     private final CopyExpiry expiry;
     private final SnapshotOrders snapshots;
-private final SlowOrders slowOrders = new SlowOrders();
+    private final SlowOrders slowOrders = new SlowOrders();
     private volatile @Nullable ClaimedPaths paths;
 
     /// The {@link NodeVolumes#paths} of the latest listing.
     private volatile List<String> written = List.of();
 
     public EngineVolumes(DockerEngine engine, InstantSource clock) {
-this(engine, clock, VolumeCopier.NONE);
-}
+        this(engine, clock, VolumeCopier.NONE);
+    }
 
-public EngineVolumes(DockerEngine engine, InstantSource clock, VolumeCopier copier) {
+    public EngineVolumes(DockerEngine engine, InstantSource clock, VolumeCopier copier) {
         catalog = engine.volumes();
         compose = engine.compose();
         ports = new PortUsers(engine);
@@ -67,7 +66,7 @@ public EngineVolumes(DockerEngine engine, InstantSource clock, VolumeCopier copi
         writers = new WriterListing(catalog, storage);
         staging = new VolumeStaging(catalog, storage, clock);
         expiry = new CopyExpiry(storage);
-snapshots = new SnapshotOrders(catalog, storage, staging, copier, clock);
+        snapshots = new SnapshotOrders(catalog, storage, staging, copier, clock);
     }
 
     public VolumeStaging staging() {
@@ -201,25 +200,31 @@ snapshots = new SnapshotOrders(catalog, storage, staging, copier, clock);
                 yield true;
             }
             case SNAPSHOT -> snapshots.advance(order);
-case CHECK_ACTIVE -> throw new BeltException.Bug("only the claims answer " + order);
+            case CHECK_ACTIVE -> throw new BeltException.Bug("only the claims answer " + order);
         };
     }
 
     @Override
-public void whenOrderFinishes(Runnable listener) {
-snapshots.whenFinished(listener);
-}
+    public void whenOrderFinishes(Runnable listener) {
+        snapshots.whenFinished(listener);
+    }
 
-@Override
-public boolean keepSnapshots(SnapshotCopy.Wanted wanted) throws InterruptedException {
-return snapshots.keep(wanted);
-}
+    @Override
+    public boolean keepSnapshots(SnapshotCopy.Wanted wanted) throws InterruptedException {
+        return snapshots.keep(wanted);
+    }
 
-public SnapshotCost snapshotCost(String volume) throws InterruptedException {
-return snapshots.measure(volume, volume.contains(ProjectMount.VOLUME_INFIX) && listing.list().find(volume).filter(LocalVolume::hasOnlyShippedFiles).isPresent());
-}
+    public SnapshotCost snapshotCost(String volume) throws InterruptedException {
+        return snapshots.measure(
+                volume,
+                volume.contains(ProjectMount.VOLUME_INFIX)
+                        && listing.list()
+                                .find(volume)
+                                .filter(LocalVolume::hasOnlyShippedFiles)
+                                .isPresent());
+    }
 
-private static VolumeIdentity identityOf(DiskOrder order) {
+    private static VolumeIdentity identityOf(DiskOrder order) {
         return Objects.requireNonNull(order.identity());
     }
 

@@ -1,10 +1,9 @@
 package belt.agent.volume;
 
-import belt.model.SnapshotCopy;
-
 import belt.model.DiskOrder;
 import belt.model.NodeVolumes;
 import belt.model.ServiceSpec;
+import belt.model.SnapshotCopy;
 import belt.model.VolumeClaim;
 import belt.model.VolumeIdentity;
 import belt.model.VolumeWriters;
@@ -47,16 +46,16 @@ public interface LocalVolumes {
     boolean carryOut(DiskOrder order) throws InterruptedException;
 
     /// Sets the listener that is told when an order has finished in the background.
-default void whenOrderFinishes(Runnable listener) {}
+    default void whenOrderFinishes(Runnable listener) {}
 
-/// Abandons and deletes all other snapshots. Call it before the orders of the same reply.
-///
-/// @return whether one was deleted
-default boolean keepSnapshots(SnapshotCopy.Wanted wanted) throws InterruptedException {
-return false;
-}
+    /// Abandons and deletes all other snapshots. Call it before the orders of the same reply.
+    ///
+    /// @return whether one was deleted
+    default boolean keepSnapshots(SnapshotCopy.Wanted wanted) throws InterruptedException {
+        return false;
+    }
 
-/// Lets staged and retained copies age, and deletes the expired ones in the background. Call it periodically.
+    /// Lets staged and retained copies age, and deletes the expired ones in the background. Call it periodically.
     ///
     /// @param claims just received from the leader; they include all claims that name this node or a retained volume
     /// @param endangered the volumes whose claimed copy is unavailable or in doubt; their copies are kept

@@ -1,33 +1,31 @@
 package belt.agent.volume;
 
 import belt.agent.problem.AgentProblem;
-import java.util.ArrayList;
+import belt.agent.volume.CopyStore.Copy;
 import belt.core.BeltException;
-import java.util.Collections;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
-import belt.model.CopyMetadata;
-import belt.model.DiskOrder;
-import java.time.Duration;
-import belt.engine.EngineVolume;
 import belt.core.FileFailure;
-import java.nio.file.Files;
-import java.util.HashSet;
-import java.io.IOException;
-import java.time.InstantSource;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import java.util.Map;
-import java.util.Objects;
-import java.util.Optional;
-import java.util.function.Predicate;
+import belt.engine.EngineVolume;
+import belt.engine.VolumeCatalog;
+import belt.model.CopyMetadata;
+import belt.model.CopyMetadata.State;
+import belt.model.DiskOrder;
 import belt.model.SnapshotCopy;
 import belt.model.SnapshotCost;
-import belt.engine.VolumeCatalog;
-
+import java.io.IOException;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
-import belt.agent.volume.CopyStore.Copy;
-import belt.model.CopyMetadata.State;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// Takes the snapshots that deployments order, in the background, and deletes those that the leader no longer wants. Callers serialize
 /// {@link #keep} and {@link #advance}.
@@ -49,7 +47,12 @@ final class SnapshotOrders {
     private volatile String incarnation = "";
     private volatile Runnable finished = () -> {};
 
-    SnapshotOrders(VolumeCatalog catalog, VolumeStorage storage, VolumeStaging staging, VolumeCopier copier, InstantSource clock) {
+    SnapshotOrders(
+            VolumeCatalog catalog,
+            VolumeStorage storage,
+            VolumeStaging staging,
+            VolumeCopier copier,
+            InstantSource clock) {
         this.catalog = catalog;
         this.storage = storage;
         this.staging = staging;
@@ -70,7 +73,8 @@ final class SnapshotOrders {
             boolean hasData = !onlyProjectFiles && !VolumeStorage.isEmpty(found);
             String obstacle = staging.findRevertObstacle(volume).orElse("");
             if (!obstacle.isEmpty() || !hasData) {
-                return new SnapshotCost(volume, obstacle, hasData, 0, found.mountpoint().toFile().getUsableSpace());
+                return new SnapshotCost(
+                        volume, obstacle, hasData, 0, found.mountpoint().toFile().getUsableSpace());
             }
             return copier.measure(volume, found.mountpoint());
         } catch (IOException e) {
@@ -95,14 +99,15 @@ final class SnapshotOrders {
                 runs.remove(order);
             }
         });
-        boolean deleted = remove(copy -> {
-            CopyMetadata.Snapshot snapshot = copy.metadata().snapshot();
-            return snapshot != null
-                    && snapshot.incarnation().equals(wanted.incarnation())
-                    && copy.metadata().staged() == null
-                    && !wanted.ids().contains(copy.id())
-                    && !busy.contains(copy.id());
-        });
+        boolean deleted =
+                remove(copy -> {
+                    CopyMetadata.Snapshot snapshot = copy.metadata().snapshot();
+                    return snapshot != null
+                            && snapshot.incarnation().equals(wanted.incarnation())
+                            && copy.metadata().staged() == null
+                            && !wanted.ids().contains(copy.id())
+                            && !busy.contains(copy.id());
+                });
         if (deleted) {
             staging.emptyTrashInBackground(List.of());
         }
@@ -110,14 +115,19 @@ final class SnapshotOrders {
     }
 
     private boolean remove(Predicate<Copy> selected) throws InterruptedException {
-        return storage.locked("delete snapshots", () -> {
-            List<Copy> copies = storage.store().list().stream().filter(selected).toList();
-            for (Copy copy : copies) {
-                LOG.info("deleting snapshot {} of volume {}", copy.id(), copy.metadata().volume());
-                storage.store().remove(copy);
-            }
-            return !copies.isEmpty();
-        });
+        return storage.locked(
+                "delete snapshots",
+                () -> {
+                    List<Copy> copies = storage.store().list().stream().filter(selected).toList();
+                    for (Copy copy : copies) {
+                        LOG.info(
+                                "deleting snapshot {} of volume {}",
+                                copy.id(),
+                                copy.metadata().volume());
+                        storage.store().remove(copy);
+                    }
+                    return !copies.isEmpty();
+                });
     }
 
     /// Starts the work unless an earlier call has.
@@ -139,17 +149,23 @@ final class SnapshotOrders {
     private Run start(DiskOrder order) {
         List<String> copies = order.parts().stream().map(DiskOrder.Part::copy).toList();
         var error = new CompletableFuture<String>();
-        Thread thread = Thread.ofVirtual().name("snapshot").start(() -> {
-            String problem = "";
-            try {
-                take(order.parts(), copies);
-            } catch (IOException | InterruptedException | RuntimeException e) {
-                problem = e instanceof BeltException || e instanceof IOException ? FileFailure.reason(e) : e.toString();
-                discard(copies);
-            }
-            error.complete(problem);
-            finished.run();
-        });
+        Thread thread =
+                Thread.ofVirtual()
+                        .name("snapshot")
+                        .start(() -> {
+                            String problem = "";
+                            try {
+                                take(order.parts(), copies);
+                            } catch (IOException | InterruptedException | RuntimeException e) {
+                                problem =
+                                        e instanceof BeltException || e instanceof IOException
+                                                ? FileFailure.reason(e)
+                                                : e.toString();
+                                discard(copies);
+                            }
+                            error.complete(problem);
+                            finished.run();
+                        });
         return new Run(copies, thread, error);
     }
 
@@ -163,12 +179,19 @@ final class SnapshotOrders {
         }
     }
 
-    private void take(List<DiskOrder.Part> parts, List<String> ids) throws IOException, InterruptedException {
+    private void take(List<DiskOrder.Part> parts, List<String> ids)
+            throws IOException, InterruptedException {
         String purpose = "take a snapshot";
         // The leader may be storing the result that beltd sent before it restarted.
-        if (storage.locked(purpose, () -> storage.store().list().stream()
-                        .filter(copy -> ids.contains(copy.id()) && copy.metadata().state() == State.RETAINED)
-                        .count())
+        if (storage.locked(
+                        purpose,
+                        () ->
+                                storage.store().list().stream()
+                                        .filter(copy ->
+                                                ids.contains(copy.id())
+                                                        && copy.metadata().state()
+                                                                == State.RETAINED)
+                                        .count())
                 == ids.size()) {
             return;
         }
@@ -179,41 +202,84 @@ final class SnapshotOrders {
         var copies = new ArrayList<Copy>();
         var work = new ArrayList<VolumeCopier.Part>();
         for (DiskOrder.Part part : parts) {
-            storage.change(purpose, () -> {
-                EngineVolume volume = requireClaimed(part);
-                Optional<String> obstacle = staging.findRevertObstacle(part.volume());
-                if (obstacle.isPresent()) {
-                    throw VolumeStorage.conflict(obstacle.get());
-                }
-                Copy copy = storage.store().add(
-                        part.copy(), metadata(part, volume, State.INCOMPLETE, new VolumeCopier.Moment(clock.instant(), Duration.ZERO, List.of()), 0));
-                copies.add(copy);
-                work.add(new VolumeCopier.Part(part.volume(), volume.mountpoint(), Files.createDirectory(copy.data())));
-            });
+            storage.change(
+                    purpose,
+                    () -> {
+                        EngineVolume volume = requireClaimed(part);
+                        Optional<String> obstacle = staging.findRevertObstacle(part.volume());
+                        if (obstacle.isPresent()) {
+                            throw VolumeStorage.conflict(obstacle.get());
+                        }
+                        Copy copy =
+                                storage.store()
+                                        .add(
+                                                part.copy(),
+                                                metadata(
+                                                        part,
+                                                        volume,
+                                                        State.INCOMPLETE,
+                                                        new VolumeCopier.Moment(
+                                                                clock.instant(),
+                                                                Duration.ZERO,
+                                                                List.of()),
+                                                        0));
+                        copies.add(copy);
+                        work.add(
+                                new VolumeCopier.Part(
+                                        part.volume(),
+                                        volume.mountpoint(),
+                                        Files.createDirectory(copy.data())));
+                    });
         }
         VolumeCopier.Moment moment = copier.copy(work);
-        storage.change(purpose, () -> {
-            for (int i = 0; i < parts.size(); i++) {
-                DiskOrder.Part part = parts.get(i);
-                if (!storage.store().list().stream().map(Copy::id).toList().contains(part.copy())) {
-                    throw VolumeStorage.conflict("a move or restore of volume " + part.volume() + " has begun");
-                }
-                copies.get(i).update(metadata(part, requireClaimed(part), State.RETAINED, moment, moment.bytes().get(i)));
-            }
-        });
+        storage.change(
+                purpose,
+                () -> {
+                    for (int i = 0; i < parts.size(); i++) {
+                        DiskOrder.Part part = parts.get(i);
+                        if (!storage.store().list().stream()
+                                .map(Copy::id)
+                                .toList()
+                                .contains(part.copy())) {
+                            throw VolumeStorage.conflict(
+                                    "a move or restore of volume " + part.volume() + " has begun");
+                        }
+                        copies.get(i)
+                                .update(
+                                        metadata(
+                                                part,
+                                                requireClaimed(part),
+                                                State.RETAINED,
+                                                moment,
+                                                moment.bytes().get(i)));
+                    }
+                });
         LOG.info("took snapshots {} with a pause of {} ms", ids, moment.pause().toMillis());
     }
 
-    private CopyMetadata metadata(DiskOrder.Part part, EngineVolume volume, State state, VolumeCopier.Moment moment, long bytes) {
+    private CopyMetadata metadata(
+            DiskOrder.Part part,
+            EngineVolume volume,
+            State state,
+            VolumeCopier.Moment moment,
+            long bytes) {
         return new CopyMetadata(
-                part.volume(), volume.labels(), state, moment.taken(), null, null, Duration.ZERO,
+                part.volume(),
+                volume.labels(),
+                state,
+                moment.taken(),
+                null,
+                null,
+                Duration.ZERO,
                 new CopyMetadata.Snapshot(part.identity(), incarnation, moment.pause(), bytes));
     }
 
-    private EngineVolume requireClaimed(DiskOrder.Part part) throws IOException, InterruptedException {
+    private EngineVolume requireClaimed(DiskOrder.Part part)
+            throws IOException, InterruptedException {
         EngineVolume volume = catalog.find(part.volume()).orElse(null);
         if (volume == null || !part.identity().equals(storage.identityOf(volume))) {
-            throw VolumeStorage.conflict("the node does not have the claimed copy of volume " + part.volume());
+            throw VolumeStorage.conflict(
+                    "the node does not have the claimed copy of volume " + part.volume());
         }
         return volume;
     }

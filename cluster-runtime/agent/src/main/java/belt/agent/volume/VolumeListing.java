@@ -1,7 +1,5 @@
 package belt.agent.volume;
 
-import belt.model.SnapshotCopy;
-
 import belt.agent.bind.BindStatuses;
 import belt.agent.volume.CopyStore.Copy;
 import belt.core.AtomicFile;
@@ -15,6 +13,7 @@ import belt.model.CopyMetadata.State;
 import belt.model.InactiveCopy;
 import belt.model.LocalVolume;
 import belt.model.NodeVolumes;
+import belt.model.SnapshotCopy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -95,21 +94,28 @@ final class VolumeListing {
                                     .distinct()
                                     .sorted()
                                     .toList(),
-                            paths(all), null, snapshots(copies));
-});
-}
+                            paths(all),
+                            null,
+                            snapshots(copies));
+                });
+    }
 
-private static List<SnapshotCopy> snapshots(List<Copy> copies) {
-var found = new ArrayList<SnapshotCopy>();
-for (Copy copy : copies) {
-CopyMetadata.Snapshot snapshot = copy.metadata().snapshot();
-if (snapshot != null && copy.metadata().state() != State.INCOMPLETE) {
-found.add(new SnapshotCopy(copy.id(), copy.metadata().created(), snapshot.pause(), snapshot.bytes()));
-}
-}
-found.sort(Comparator.comparing(SnapshotCopy::id));
-return found;
-}
+    private static List<SnapshotCopy> snapshots(List<Copy> copies) {
+        var found = new ArrayList<SnapshotCopy>();
+        for (Copy copy : copies) {
+            CopyMetadata.Snapshot snapshot = copy.metadata().snapshot();
+            if (snapshot != null && copy.metadata().state() != State.INCOMPLETE) {
+                found.add(
+                        new SnapshotCopy(
+                                copy.id(),
+                                copy.metadata().created(),
+                                snapshot.pause(),
+                                snapshot.bytes()));
+            }
+        }
+        found.sort(Comparator.comparing(SnapshotCopy::id));
+        return found;
+    }
 
     /// See {@link NodeVolumes#paths}. It includes the volumes of plugins that store data on the node.
     private List<String> paths(List<EngineVolume> all) throws InterruptedException {

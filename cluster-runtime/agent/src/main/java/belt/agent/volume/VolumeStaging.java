@@ -146,10 +146,10 @@ public final class VolumeStaging {
     /// The same without waiting until the files are deleted.
     void discardInBackground(String volume, VolumeIdentity identity) throws InterruptedException {
         emptyTrashInBackground(moveToTrash(volume, identity));
-}
+    }
 
-void emptyTrashInBackground(List<StagingDirectory> discarded) {
-Thread.ofVirtual()
+    void emptyTrashInBackground(List<StagingDirectory> discarded) {
+        Thread.ofVirtual()
                 .name("volume-trash")
                 .start(() -> {
                     try {
@@ -403,17 +403,18 @@ Thread.ofVirtual()
     }
 
     /// Why a copy of a volume could not become its content again; empty if it could.
-Optional<String> findRevertObstacle(String volume) throws IOException, InterruptedException {
-try {
-requireReplaceable(volume);
-findAdopted(volume, VolumeIdentity.create()).ifPresent(AdoptedRestore::requireReplaceable);
-return Optional.empty();
-} catch (BeltException.Conflict e) {
-return Optional.of(String.valueOf(e.getMessage()).split(";", 2)[0]);
-}
-}
+    Optional<String> findRevertObstacle(String volume) throws IOException, InterruptedException {
+        try {
+            requireReplaceable(volume);
+            findAdopted(volume, VolumeIdentity.create())
+                    .ifPresent(AdoptedRestore::requireReplaceable);
+            return Optional.empty();
+        } catch (BeltException.Conflict e) {
+            return Optional.of(String.valueOf(e.getMessage()).split(";", 2)[0]);
+        }
+    }
 
-private void requireReplaceable(String name) throws IOException, InterruptedException {
+    private void requireReplaceable(String name) throws IOException, InterruptedException {
         EngineVolume volume = catalog.find(name).orElse(null);
         if (volume == null) {
             return;

@@ -73,7 +73,9 @@ class DockerWorkloadsIT {
                                 Clock.systemUTC()),
                         new EngineVolumes(engine.engine, Clock.systemUTC()),
                         new TaskId(RandomId.next()),
-                        directory, _ -> {}, new PauseLocks());
+                        directory,
+                        _ -> {},
+                        new PauseLocks());
     }
 
     @AfterEach

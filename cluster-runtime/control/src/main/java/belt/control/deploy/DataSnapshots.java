@@ -1,14 +1,13 @@
 package belt.control.deploy;
 
-import belt.store.Action;
-import java.util.Comparator;
-import belt.model.state.DataSnapshot;
-import belt.model.deploy.PendingSnapshot;
-import java.util.function.Predicate;
 import belt.model.TypedResource;
+import belt.model.deploy.PendingSnapshot;
+import belt.model.state.DataSnapshot;
+import belt.store.Action;
 import belt.store.View;
-
+import java.util.Comparator;
 import java.util.List;
+import java.util.function.Predicate;
 
 /// The actions with which deployments change the stored snapshots of a stack.
 record DataSnapshots(View view, String stack) {
@@ -23,14 +22,18 @@ record DataSnapshots(View view, String stack) {
 
     List<Action> makingRoomFor(List<String> volumes) {
         return DataSnapshot.superseded(list(), volumes).stream()
-                .<Action>map(each -> new Action.RemoveResource(DataSnapshot.KIND.name(), each.name(), each.meta().version()))
+                .<Action>map(each ->
+                        new Action.RemoveResource(
+                                DataSnapshot.KIND.name(), each.name(), each.meta().version()))
                 .toList();
     }
 
     /// Withdraws the orders of a deployment.
     List<Action> withdrawing(String deployment) {
         return view.resource(PendingSnapshot.KIND, deployment).stream()
-                .<Action>map(stored -> new Action.RemoveResource(stored.kind(), stored.name(), stored.meta().version()))
+                .<Action>map(stored ->
+                        new Action.RemoveResource(
+                                stored.kind(), stored.name(), stored.meta().version()))
                 .toList();
     }
 
@@ -47,8 +50,11 @@ record DataSnapshots(View view, String stack) {
     private List<Action> settle(Predicate<DataSnapshot> selected, String deployment) {
         return list().stream()
                 .filter(each -> selected.test(each.value()))
-                .<Action>map(each -> new Action.PutResource(
-                        DataSnapshot.KIND.encode(each.name(), each.value().withSettledBy(deployment)), each.meta().version()))
+                .<Action>map(each ->
+                        new Action.PutResource(
+                                DataSnapshot.KIND.encode(
+                                        each.name(), each.value().withSettledBy(deployment)),
+                                each.meta().version()))
                 .toList();
     }
 }

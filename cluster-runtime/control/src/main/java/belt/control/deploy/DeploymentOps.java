@@ -242,7 +242,7 @@ public final class DeploymentOps {
                         .orElse(null);
         if (stored != null && stored.value().phase() == DeploymentState.Phase.SUCCEEDED) {
             actions.addAll(releases.finish(stored.value().traces().finishedRelease(), false));
-actions.addAll(new DataSnapshots(view, deployment.stack()).unsettling(deployment.id()));
+            actions.addAll(new DataSnapshots(view, deployment.stack()).unsettling(deployment.id()));
             DeploymentState failed =
                     stored.value()
                             .failing(

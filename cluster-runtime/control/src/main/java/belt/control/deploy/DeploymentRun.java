@@ -335,11 +335,13 @@ final class DeploymentRun {
                                         .isPresent());
     }
 
-private List<Action> cleaningUp(View view, DeploymentState state) {
-var actions = new ArrayList<>(Deployments.removingParts(view, part -> part.name().startsWith(id + ".")));
-actions.addAll(new DataSnapshots(view, state.header().stack()).withdrawing(id));
-return actions;
-}
+    private List<Action> cleaningUp(View view, DeploymentState state) {
+        var actions =
+                new ArrayList<>(
+                        Deployments.removingParts(view, part -> part.name().startsWith(id + ".")));
+        actions.addAll(new DataSnapshots(view, state.header().stack()).withdrawing(id));
+        return actions;
+    }
 
     /// Also deletes the request with its secrets.
     private void end(StateWriter writer, @Nullable Failure failure) {
@@ -352,9 +354,11 @@ return actions;
                 context.store()
                         .read(view -> {
                             var actions = new ArrayList<>(cleaningUp(view, state));
-if (failure == null && !state.traces().finishedRelease().isEmpty()) {
-actions.addAll(new DataSnapshots(view, header.stack()).settling(id, header.order()));
-}
+                            if (failure == null && !state.traces().finishedRelease().isEmpty()) {
+                                actions.addAll(
+                                        new DataSnapshots(view, header.stack())
+                                                .settling(id, header.order()));
+                            }
                             if (failure != null && spoilsRelease(state, failure)) {
                                 var releases = new Releases(view, header.stack());
                                 actions.addAll(

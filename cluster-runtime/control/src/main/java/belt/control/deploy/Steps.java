@@ -206,9 +206,9 @@ record Steps(
                                                                     .isBehind(service, names))),
                             service -> objects.renewSecrets(log, service));
             case DeploymentStep.TakeSnapshot(var volumes) -> {
-return new SnapshotTaking(objects.store(), writer, patience).proceed(volumes);
-}
-case BeginAdoption begin -> adoption().begin(begin);
+                return new SnapshotTaking(objects.store(), writer, patience).proceed(volumes);
+            }
+            case BeginAdoption begin -> adoption().begin(begin);
             case OrderNode(var order) -> {
                 return adoption().order(order);
             }

@@ -1,21 +1,19 @@
 package belt.control.volume;
 
-import belt.model.deploy.PendingSnapshot;
-import belt.model.ResourceType;
-import java.util.stream.Stream;
-import java.util.function.UnaryOperator;
-
 import belt.model.ClusterRestore;
 import belt.model.DiskOrder;
 import belt.model.NodeId;
+import belt.model.ResourceType;
 import belt.model.StoredResource;
 import belt.model.backup.VolumeHandover;
+import belt.model.deploy.PendingSnapshot;
 import belt.store.Action;
 import belt.store.View;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Carries the {@link DiskOrder}s of handovers and snapshots in the replies to volume reports, and their results in the next report.
 public final class VolumeOrders {
@@ -32,7 +30,7 @@ public final class VolumeOrders {
     }
 
     /// The nodes that have to report after a resource was written.
-public static Set<NodeId> awaitedBy(StoredResource resource) {
+    public static Set<NodeId> awaitedBy(StoredResource resource) {
         List<DiskOrder> orders = List.of();
         if (resource.kind().equals(VolumeHandover.KIND.name())) {
             orders = VolumeHandover.KIND.decode(resource).openOrders();
@@ -69,19 +67,24 @@ public static Set<NodeId> awaitedBy(StoredResource resource) {
                 open(view, node).stream().map(DiskOrder::id).collect(Collectors.toSet());
         List<DiskOrder.Result> own =
                 results.stream().filter(result -> asked.contains(result.order())).toList();
-return Stream.concat(
+        return Stream.concat(
                         changing(view, VolumeHandover.KIND, each -> each.withResults(own)),
                         changing(view, PendingSnapshot.KIND, each -> each.withResults(own)))
                 .toList();
     }
 
-    private static <T extends Record> Stream<Action> changing(View view, ResourceType<T> kind, UnaryOperator<T> change) {
-        return view.resources(kind).stream().mapMulti((stored, actions) -> {
-            T before = kind.decode(stored);
-            T after = change.apply(before);
-            if (!after.equals(before)) {
-                actions.accept(new Action.PutResource(kind.encode(stored.name(), after), stored.meta().version()));
-            }
-        });
+    private static <T extends Record> Stream<Action> changing(
+            View view, ResourceType<T> kind, UnaryOperator<T> change) {
+        return view.resources(kind).stream()
+                .mapMulti((stored, actions) -> {
+                    T before = kind.decode(stored);
+                    T after = change.apply(before);
+                    if (!after.equals(before)) {
+                        actions.accept(
+                                new Action.PutResource(
+                                        kind.encode(stored.name(), after),
+                                        stored.meta().version()));
+                    }
+                });
     }
 }

@@ -54,7 +54,7 @@ public final class VolumeReports {
     private static List<Action> changes(View view, NodeId node, VolumeMessage.VolumeReport report) {
         NodeVolumes held = report.volumes();
         var actions = new ArrayList<>(VolumeOrders.storing(view, node, report.results()));
-actions.addAll(SnapshotCopies.afterReport(view, node, held));
+        actions.addAll(SnapshotCopies.afterReport(view, node, held));
         if (!view.find(NodeVolumes.KIND, node.value()).equals(Optional.of(held))) {
             actions.add(
                     new Action.PutResource(
@@ -136,7 +136,12 @@ actions.addAll(SnapshotCopies.afterReport(view, node, held));
             }
         }
         return new VolumeMessage.VolumeClaims(
-                report.number(), stored, claims, conflicts, VolumeOrders.open(view, node), SnapshotCopies.wantedOn(view, node));
+                report.number(),
+                stored,
+                claims,
+                conflicts,
+                VolumeOrders.open(view, node),
+                SnapshotCopies.wantedOn(view, node));
     }
 
     /// The nodes that have to report again after a change of a claim. A hold concerns none.
@@ -146,9 +151,11 @@ actions.addAll(SnapshotCopies.afterReport(view, node, held));
             Stream.concat(Stream.ofNullable(change.before()), Stream.ofNullable(change.after()))
                     .forEach(claim -> {
                         nodes.add(claim.node());
-if (change.after() == null) {
-nodes.addAll(store.read(view -> SnapshotCopies.holders(view, claim.volume())));
-}
+                        if (change.after() == null) {
+                            nodes.addAll(
+                                    store.read(
+                                            view -> SnapshotCopies.holders(view, claim.volume())));
+                        }
                         nodes.addAll(
                                 store.read(
                                         view -> Set.copyOf(view.copies(claim.volume()).keySet())));
@@ -182,11 +189,12 @@ nodes.addAll(store.read(view -> SnapshotCopies.holders(view, claim.volume())));
                                         new Action.RemoveResource(
                                                 each.kind(), each.name(), each.meta().version()))
                                 .toList());
-        for (List<Action> actions : List.of(removals, store.read(SnapshotCopies::afterRemovalOfNodes))) {
-if (!actions.isEmpty()) {
-var _ = proposer.propose(actions); // repeated when the next node is removed
-}
-}
+        for (List<Action> actions :
+                List.of(removals, store.read(SnapshotCopies::afterRemovalOfNodes))) {
+            if (!actions.isEmpty()) {
+                var _ = proposer.propose(actions); // repeated when the next node is removed
+            }
+        }
     }
 
     /// Whether the claim's node is up and does not contradict the claim. If not, a retained copy may be the last one.

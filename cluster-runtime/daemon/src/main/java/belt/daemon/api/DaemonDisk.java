@@ -1,13 +1,12 @@
 package belt.daemon.api;
 
-import belt.model.SnapshotCost;
-
 import belt.agent.problem.AgentProblem;
 import belt.agent.volume.EngineVolumes;
 import belt.core.BeltException;
 import belt.http.swarm.node.NodeDisk;
 import belt.model.InactiveCopy;
 import belt.model.NodeVolumes;
+import belt.model.SnapshotCost;
 import belt.model.StagedCopy;
 import belt.model.VolumeIdentity;
 import java.util.List;
@@ -29,12 +28,12 @@ public record DaemonDisk(Optional<EngineVolumes> volumes) implements NodeDisk {
     }
 
     @Override
-public SnapshotCost snapshotCost(String volume) throws InterruptedException {
-return require().snapshotCost(volume);
-}
+    public SnapshotCost snapshotCost(String volume) throws InterruptedException {
+        return require().snapshotCost(volume);
+    }
 
-@Override
-public StagedCopy stage(String volume, VolumeIdentity identity, Map<String, String> labels)
+    @Override
+    public StagedCopy stage(String volume, VolumeIdentity identity, Map<String, String> labels)
             throws InterruptedException {
         return require().staging().stage(volume, identity, labels);
     }

@@ -1,6 +1,5 @@
 package belt.http.swarm;
 
-import belt.http.swarm.service.SnapshotCostsApi;
 import belt.core.LoopWork;
 import belt.http.relay.Engine;
 import belt.http.relay.LeaderForwarder;
@@ -54,6 +53,7 @@ import belt.http.swarm.service.PlacementApi;
 import belt.http.swarm.service.RandomName;
 import belt.http.swarm.service.RouteProbeApi;
 import belt.http.swarm.service.ServicesApi;
+import belt.http.swarm.service.SnapshotCostsApi;
 import belt.http.swarm.service.TaskForwardApi;
 import belt.http.swarm.service.TasksApi;
 import belt.http.swarm.service.UsageApi;
@@ -113,7 +113,7 @@ public final class SwarmRoutes {
         new UpgradesApi(gate).addTo(router);
         new ServicesApi(gate, new RandomName(new SecureRandom())).addTo(router);
         new DeploymentsApi(gate).addTo(router);
-new SnapshotCostsApi(gate).addTo(router);
+        new SnapshotCostsApi(gate).addTo(router);
         new TasksApi(gate).addTo(router);
         new TaskForwardApi(local).addTo(router);
         new NodeRelayApi(gate).addTo(router);

@@ -3,7 +3,6 @@ package belt.model.deploy;
 import belt.model.DiskOrder;
 import belt.model.ResourceAccess;
 import belt.model.ResourceType;
-
 import java.util.List;
 
 /// The orders for a deployment's snapshot, one for each node. It is stored under the deployment's ID until the snapshot is complete or the
@@ -26,11 +25,12 @@ public record PendingSnapshot(String incarnation, List<DiskOrder> orders) {
         return new PendingSnapshot(
                 incarnation,
                 orders.stream()
-                        .map(order -> results.stream()
-                                .filter(result -> result.order().equals(order.id()))
-                                .findFirst()
-                                .map(result -> order.finished(result.error()))
-                                .orElse(order))
+                        .map(order ->
+                                results.stream()
+                                        .filter(result -> result.order().equals(order.id()))
+                                        .findFirst()
+                                        .map(result -> order.finished(result.error()))
+                                        .orElse(order))
                         .toList());
     }
 }

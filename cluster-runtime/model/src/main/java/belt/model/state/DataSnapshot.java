@@ -1,17 +1,16 @@
 package belt.model.state;
 
+import belt.model.NodeId;
+import belt.model.ResourceAccess;
+import belt.model.ResourceType;
+import belt.model.TypedResource;
+import belt.model.VolumeIdentity;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashSet;
-import belt.model.TypedResource;
-
-import belt.model.NodeId;
-import belt.model.ResourceAccess;
-import belt.model.ResourceType;
-import belt.model.VolumeIdentity;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 
 /// The retained copies that a deployment made before its first risky step. It is stored under the deployment's ID once all of them are
@@ -63,7 +62,8 @@ public record DataSnapshot(
     /// so does that deployment's own.
     ///
     /// @param all those of one stack, the oldest first
-    public static List<TypedResource<DataSnapshot>> superseded(List<TypedResource<DataSnapshot>> all, Collection<String> volumes) {
+    public static List<TypedResource<DataSnapshot>> superseded(
+            List<TypedResource<DataSnapshot>> all, Collection<String> volumes) {
         var dropped = new ArrayList<TypedResource<DataSnapshot>>();
         var covered = new HashSet<String>();
         for (int i = 0; i < all.size(); i++) {
@@ -73,7 +73,9 @@ public record DataSnapshot(
                     each.value().settledBy().isEmpty()
                             ? covered.addAll(names)
                             : each.value().settledBy().equals(each.name())
-                                    && all.stream().skip(i + 1L).allMatch(later -> later.value().settledBy().isEmpty());
+                                    && all.stream()
+                                            .skip(i + 1L)
+                                            .allMatch(later -> later.value().settledBy().isEmpty());
             if (!stays && !Collections.disjoint(names, volumes)) {
                 dropped.add(each);
             }

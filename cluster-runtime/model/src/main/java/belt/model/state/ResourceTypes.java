@@ -1,6 +1,5 @@
 package belt.model.state;
 
-import belt.model.deploy.PendingSnapshot;
 import belt.model.ClusterRestore;
 import belt.model.MirrorLease;
 import belt.model.NodeVolumes;
@@ -15,6 +14,7 @@ import belt.model.backup.SnapshotPage;
 import belt.model.backup.VolumeHandover;
 import belt.model.deploy.DeploymentPart;
 import belt.model.deploy.DeploymentState;
+import belt.model.deploy.PendingSnapshot;
 import belt.model.dns.DnsSettings;
 import belt.model.dns.DnsStatus;
 import belt.model.dns.DnsWithdrawal;
@@ -66,7 +66,7 @@ public final class ResourceTypes {
                     CompletedAdoption.KIND,
                     OperationRecord.KIND,
                     PendingSnapshot.KIND,
-PortUse.KIND,
+                    PortUse.KIND,
                     ProxySettings.KIND,
                     RepositoryRequest.KIND,
                     RootSuccession.KIND,

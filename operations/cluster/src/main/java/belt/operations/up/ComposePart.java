@@ -1,7 +1,5 @@
 package belt.operations.up;
 
-import belt.operations.applications.stack.snapshot.SnapshotPlanner;
-
 import belt.client.ClusterClient;
 import belt.client.PublishedPort;
 import belt.core.BeltException;
@@ -31,6 +29,7 @@ import belt.operations.applications.stack.image.Images;
 import belt.operations.applications.stack.merge.SpecHash;
 import belt.operations.applications.stack.plan.StackPlan;
 import belt.operations.applications.stack.planner.StackPlanner;
+import belt.operations.applications.stack.snapshot.SnapshotPlanner;
 import belt.operations.up.clusterfile.ClusterFile;
 import belt.operations.up.clusterfile.DnsEntry;
 import belt.operations.workspace.cluster.HelloSource;
@@ -67,7 +66,8 @@ public final class ComposePart {
 
     private boolean snapshots = true;
 
-private ComposePart(ClusterFile file,
+    private ComposePart(
+            ClusterFile file,
             Optional<Reading<Application>> reading,
             Reporter out,
             boolean unnamed) {
@@ -364,10 +364,10 @@ private ComposePart(ClusterFile file,
     }
 
     public void skipSnapshots() {
-snapshots = false;
-}
+        snapshots = false;
+    }
 
-private List<StackPlan> compared(Apis apis) throws InterruptedException {
+    private List<StackPlan> compared(Apis apis) throws InterruptedException {
         ClusterClient manager = apis.manager().client();
         LiveStack live = LiveStack.of(manager);
         String name = spec.map(StackSpec::name).orElse("");
@@ -394,8 +394,9 @@ private List<StackPlan> compared(Apis apis) throws InterruptedException {
                             service ->
                                     removed.contains(service.name())
                                             || service.labels().containsKey(SpecHash.LABEL));
-            StackPlan plan = application.orElseThrow().plan(manager, live, options, Set.of()).whole();
-plans.add(snapshots ? SnapshotPlanner.addTo(plan, manager) : plan);
+            StackPlan plan =
+                    application.orElseThrow().plan(manager, live, options, Set.of()).whole();
+            plans.add(snapshots ? SnapshotPlanner.addTo(plan, manager) : plan);
         }
         return plans;
     }

@@ -1,12 +1,12 @@
 package belt.operations.up;
 
-import belt.operations.applications.stack.SnapshotOptOuts;
 import belt.model.FileKind;
 import belt.model.ServiceSpec;
 import belt.model.ServiceVolumes;
 import belt.model.placement.HostFacts;
 import belt.operations.applications.relocation.PlannedNode;
 import belt.operations.applications.stack.ObjectName;
+import belt.operations.applications.stack.SnapshotOptOuts;
 import belt.operations.applications.stack.StackSource;
 import belt.operations.applications.stack.StackSpec;
 import belt.operations.applications.stack.merge.PartialOwnership;
@@ -56,7 +56,9 @@ final class FileServices {
                         List.of(),
                         Map.of(),
                         references(specs.values()),
-                        unclaimed, SnapshotOptOuts.NONE, List.of(),
+                        unclaimed,
+                        SnapshotOptOuts.NONE,
+                        List.of(),
                         List.of(),
                         new PartialOwnership(given)));
     }

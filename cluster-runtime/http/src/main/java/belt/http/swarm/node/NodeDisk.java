@@ -1,9 +1,8 @@
 package belt.http.swarm.node;
 
-import belt.model.SnapshotCost;
-
 import belt.model.InactiveCopy;
 import belt.model.NodeVolumes;
+import belt.model.SnapshotCost;
 import belt.model.StagedCopy;
 import belt.model.VolumeIdentity;
 import java.util.List;
@@ -17,7 +16,7 @@ public interface NodeDisk {
 
     SnapshotCost snapshotCost(String volume) throws InterruptedException;
 
-StagedCopy stage(String volume, VolumeIdentity identity, Map<String, String> labels)
+    StagedCopy stage(String volume, VolumeIdentity identity, Map<String, String> labels)
             throws InterruptedException;
 
     void seal(String volume, VolumeIdentity identity) throws InterruptedException;

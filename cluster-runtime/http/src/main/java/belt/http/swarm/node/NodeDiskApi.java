@@ -1,10 +1,7 @@
 package belt.http.swarm.node;
 
-import java.util.Base64;
-import belt.core.codec.RecordCodec;
-import belt.model.SnapshotCost;
-
 import belt.core.ClaimLabel;
+import belt.core.codec.RecordCodec;
 import belt.core.json.JsonObject;
 import belt.http.dto.VolumeJson;
 import belt.http.server.Exchange;
@@ -13,12 +10,14 @@ import belt.http.server.Router;
 import belt.model.CopyMetadata;
 import belt.model.InactiveCopy;
 import belt.model.NodeVolumes;
+import belt.model.SnapshotCost;
 import belt.model.StagedCopy;
 import belt.model.VolumeIdentity;
 import belt.spec.ApiError;
 import belt.spec.json.JsonWriter;
 import belt.spec.json.Words;
 import java.io.IOException;
+import java.util.Base64;
 import java.util.List;
 
 /// `/belt/v1/volumes`: the volumes on this node's own disk, and the node's part of moves and restores.
@@ -39,7 +38,7 @@ public final class NodeDiskApi {
                         "/belt/v1/volume-copies",
                         (exchange, _) -> copies(exchange))
                 .on(Permission.READ, "GET", SnapshotCost.target("{volume}"), this::snapshotCost)
-.on("POST", PATH + "/{volume}/{action}", this::change);
+                .on("POST", PATH + "/{volume}/{action}", this::change);
     }
 
     private void list(Exchange exchange) throws InterruptedException {
@@ -54,19 +53,23 @@ public final class NodeDiskApi {
     }
 
     private void snapshotCost(Exchange exchange, List<String> parts) throws InterruptedException {
-byte[] cost = RecordCodec.of(SnapshotCost.class).encode(disk.snapshotCost(volumeIn(parts)));
-exchange.json(200, json -> json.object(o -> o.text("Payload", Base64.getEncoder().encodeToString(cost))));
-}
+        byte[] cost = RecordCodec.of(SnapshotCost.class).encode(disk.snapshotCost(volumeIn(parts)));
+        exchange.json(
+                200,
+                json ->
+                        json.object(
+                                o -> o.text("Payload", Base64.getEncoder().encodeToString(cost))));
+    }
 
-private static String volumeIn(List<String> parts) {
-String volume = parts.getFirst();
-if (volume.contains("{") || !ClaimLabel.isClaimable(volume)) {
-throw ApiError.badRequest("'" + volume + "' is not a valid volume name");
-}
-return volume;
-}
+    private static String volumeIn(List<String> parts) {
+        String volume = parts.getFirst();
+        if (volume.contains("{") || !ClaimLabel.isClaimable(volume)) {
+            throw ApiError.badRequest("'" + volume + "' is not a valid volume name");
+        }
+        return volume;
+    }
 
-private static void writeCopy(JsonWriter json, InactiveCopy copy) {
+    private static void writeCopy(JsonWriter json, InactiveCopy copy) {
         CopyMetadata metadata = copy.metadata();
         json.object(o -> {
             o.text("ID", copy.id());
@@ -78,17 +81,17 @@ private static void writeCopy(JsonWriter json, InactiveCopy copy) {
             o.number("Size", copy.sizeBytes());
             o.object("Former", former -> VolumeJson.writeIdentity(former, metadata.former()));
             o.object("Staged", staged -> VolumeJson.writeIdentity(staged, metadata.staged()));
-CopyMetadata.Snapshot snapshot = metadata.snapshot();
-if (snapshot != null) {
-o.object("Snapshot", source -> VolumeJson.writeIdentity(source, snapshot.source()));
-}
+            CopyMetadata.Snapshot snapshot = metadata.snapshot();
+            if (snapshot != null) {
+                o.object("Snapshot", source -> VolumeJson.writeIdentity(source, snapshot.source()));
+            }
         });
     }
 
     private void change(Exchange exchange, List<String> parts)
             throws IOException, InterruptedException {
         String volume = volumeIn(parts);
-JsonObject body = Requests.body(exchange);
+        JsonObject body = Requests.body(exchange);
         switch (parts.getLast()) {
             case "stage" -> {
                 StagedCopy staged = disk.stage(volume, identity(body), body.textMap("Labels"));

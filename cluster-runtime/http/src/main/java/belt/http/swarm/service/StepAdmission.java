@@ -123,8 +123,9 @@ record StepAdmission(Exchange exchange, Store store, String stack) {
                                             file.name(),
                                             file.labels()));
             case ReserveClaim claim -> ClaimsApi.requireName(claim.volume());
-            case DeploymentStep.TakeSnapshot(var volumes) -> volumes.forEach(ClaimsApi::requireName);
-case DeploymentStep.PlaceClaim(var volume) -> ClaimsApi.requireName(volume);
+            case DeploymentStep.TakeSnapshot(var volumes) ->
+                    volumes.forEach(ClaimsApi::requireName);
+            case DeploymentStep.PlaceClaim(var volume) -> ClaimsApi.requireName(volume);
             case StoreReleases(var releases) -> {
                 if (releases != null) {
                     ReleaseCheck.check(store, role(), stack, releases);

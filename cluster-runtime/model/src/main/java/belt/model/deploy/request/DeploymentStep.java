@@ -147,6 +147,6 @@ public sealed interface DeploymentStep {
     /// Replaces the tasks of a service if one of them may have an earlier value of these stored secrets.
     record RenewSecrets(ServiceId id, List<String> names) implements DeploymentStep {}
 
-/// Has the nodes of claimed volumes make retained copies of them. Has no effect if the deployment has a snapshot.
-record TakeSnapshot(List<String> volumes) implements DeploymentStep {}
+    /// Has the nodes of claimed volumes make retained copies of them. Has no effect if the deployment has a snapshot.
+    record TakeSnapshot(List<String> volumes) implements DeploymentStep {}
 }

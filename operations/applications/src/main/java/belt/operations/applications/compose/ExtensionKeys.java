@@ -197,8 +197,15 @@ public final class ExtensionKeys {
                             "overlap",
                             Basic.BOOLEAN,
                             "Allow several writers: a task and [its replacement](volumes.md#updates), or [containers outside the project](volumes.md#other-containers-on-a-volume)"),
-                    Key.optional("snapshot", Basic.BOOLEAN, "Whether deployments take a [snapshot](volumes.md#snapshots-before-risky-steps) before a risky step").withDefault("true"),
-Key.optional("backup", BACKUP, "Schedule [backups](backups.md); implies `claim: true`"));
+                    Key.optional(
+                                    "snapshot",
+                                    Basic.BOOLEAN,
+                                    "Whether deployments take a [snapshot](volumes.md#snapshots-before-risky-steps) before a risky step")
+                            .withDefault("true"),
+                    Key.optional(
+                            "backup",
+                            BACKUP,
+                            "Schedule [backups](backups.md); implies `claim: true`"));
 
     public static final Section MOUNT =
             Section.of(
@@ -210,8 +217,15 @@ Key.optional("backup", BACKUP, "Schedule [backups](backups.md); implies `claim: 
                             "exclude",
                             new ListOf(Basic.STRING),
                             "Paths inside the source that are not uploaded. Files that the volume already has there stay. Patterns are not supported."),
-                    Key.optional("snapshot", Basic.BOOLEAN, "Whether deployments take a [snapshot](volumes.md#snapshots-before-risky-steps) before a risky step").withDefault("true"),
-Key.optional("backup", BACKUP, "Schedule [backups](backups.md); an anonymous volume accepts only this key and `snapshot`"));
+                    Key.optional(
+                                    "snapshot",
+                                    Basic.BOOLEAN,
+                                    "Whether deployments take a [snapshot](volumes.md#snapshots-before-risky-steps) before a risky step")
+                            .withDefault("true"),
+                    Key.optional(
+                            "backup",
+                            BACKUP,
+                            "Schedule [backups](backups.md); an anonymous volume accepts only this key and `snapshot`"));
 
     private ExtensionKeys() {}
 

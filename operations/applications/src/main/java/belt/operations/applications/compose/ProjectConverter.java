@@ -200,7 +200,8 @@ public final class ProjectConverter {
                         binds(),
                         new BindConverter(compose).rootPaths(services.values()),
                         external,
-                        volumes.optedOut(), volumes.withoutSnapshots(),
+                        volumes.optedOut(),
+                        volumes.withoutSnapshots(),
                         compose.inactive().entrySet().stream()
                                 .flatMap(each -> inactiveRoutes(each.getKey(), each.getValue()))
                                 .toList(),

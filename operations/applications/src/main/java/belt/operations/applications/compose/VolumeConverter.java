@@ -1,12 +1,11 @@
 package belt.operations.applications.compose;
 
 import belt.core.BeltException;
-import belt.operations.applications.stack.SnapshotOptOuts;
-
 import belt.core.ClaimLabel;
 import belt.core.json.JsonObject;
 import belt.model.ServiceSpec;
 import belt.model.setting.Claims;
+import belt.operations.applications.stack.SnapshotOptOuts;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -59,15 +58,25 @@ record VolumeConverter(Namespace names) {
     }
 
     SnapshotOptOuts withoutSnapshots() {
-Predicate<JsonObject> off = extension -> extension.has("snapshot") && !extension.flag("snapshot");
-return new SnapshotOptOuts(
-select(key -> off.test(extension(key))),
-names.compose().section("services").entrySet().stream()
-.collect(Collectors.toMap(service -> names.service(service.getKey()),
-service -> service.getValue().objects("volumes").stream().filter(mount -> off.test(mount.object(ExtensionKeys.KEY))).map(mount -> mount.text("target")).toList())));
-}
+        Predicate<JsonObject> off =
+                extension -> extension.has("snapshot") && !extension.flag("snapshot");
+        return new SnapshotOptOuts(
+                select(key -> off.test(extension(key))),
+                names.compose().section("services").entrySet().stream()
+                        .collect(
+                                Collectors.toMap(
+                                        service -> names.service(service.getKey()),
+                                        service ->
+                                                service.getValue().objects("volumes").stream()
+                                                        .filter(mount ->
+                                                                off.test(
+                                                                        mount.object(
+                                                                                ExtensionKeys.KEY)))
+                                                        .map(mount -> mount.text("target"))
+                                                        .toList())));
+    }
 
-Set<String> external() {
+    Set<String> external() {
         return select(key -> names.compose().content().flag("volumes", key, "external"));
     }
 

@@ -267,7 +267,8 @@ public record ProjectPlan(
                                     deployed.contains(wait.dependency().service())
                                             && deployed.stream()
                                                     .anyMatch(each ->
-                                                            spec.prerequisites(each).contains(wait.dependency()));
+                                                            spec.prerequisites(each)
+                                                                    .contains(wait.dependency()));
                             case ServiceStep.RestartDependent restart ->
                                     deployed.contains(restart.name())
                                             && restart.before().keySet().stream()

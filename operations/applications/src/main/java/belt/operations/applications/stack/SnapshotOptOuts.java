@@ -1,15 +1,14 @@
 package belt.operations.applications.stack;
 
-import belt.operations.applications.bind.Bind;
-import java.util.Map;
 import belt.model.Mount;
-import java.nio.file.Path;
 import belt.model.ServiceSpec;
 import belt.model.ServiceVolumes;
+import belt.operations.applications.bind.Bind;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
-
-import java.util.List;
 
 /// What has `snapshot: false`.
 ///
@@ -25,12 +24,19 @@ public record SnapshotOptOuts(Set<String> volumes, Map<String, List<String>> mou
         return volumes.stream().anyMatch(name -> ServiceVolumes.matches(name, claim))
                 || stack.services().values().stream()
                         .flatMap(this::mountsOf)
-                        .map(mount -> mount.source().startsWith("/") ? Bind.claimOfNodePath(stack.name(), mount.source()) : mount.source())
+                        .map(mount ->
+                                mount.source().startsWith("/")
+                                        ? Bind.claimOfNodePath(stack.name(), mount.source())
+                                        : mount.source())
                         .anyMatch(name -> ServiceVolumes.matches(name, claim));
     }
 
     private Stream<Mount> mountsOf(ServiceSpec spec) {
-        List<Path> targets = mounts.getOrDefault(spec.name(), List.of()).stream().map(each -> Path.of(each).normalize()).toList();
-        return spec.container().mounts().stream().filter(mount -> targets.contains(Path.of(mount.target()).normalize()));
+        List<Path> targets =
+                mounts.getOrDefault(spec.name(), List.of()).stream()
+                        .map(each -> Path.of(each).normalize())
+                        .toList();
+        return spec.container().mounts().stream()
+                .filter(mount -> targets.contains(Path.of(mount.target()).normalize()));
     }
 }

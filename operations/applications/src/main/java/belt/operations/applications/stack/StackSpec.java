@@ -123,22 +123,31 @@ public record StackSpec(
         return source.dependencies().getOrDefault(service, List.of());
     }
 
-    /// What a change of a service waits for. A scheduled job also waits for the migrations, unless one of them depends on it, because its new
-/// code could otherwise run against the old schema.
-public List<Dependency> prerequisites(String service) {
-ServiceSpec spec = services.get(service);
-if (spec == null || !spec.settings().schedule().isGiven() || spec.backup().isPresent()) {
-return dependencies(service);
-}
-List<Dependency> migrations = services.keySet().stream().flatMap(each -> dependencies(each).stream())
-.filter(each -> each.condition() == Dependency.Condition.SERVICE_COMPLETED_SUCCESSFULLY && services.containsKey(each.service()))
-.toList();
-return withDependencies(migrations.stream().map(Dependency::service).toList()).contains(service)
-? dependencies(service)
-: Stream.concat(dependencies(service).stream(), migrations.stream()).distinct().toList();
-}
+    /// What a change of a service waits for. A scheduled job also waits for the migrations, unless one of them depends on it: its new code
+    /// could otherwise run against the old schema.
+    public List<Dependency> prerequisites(String service) {
+        ServiceSpec spec = services.get(service);
+        if (spec == null || !spec.settings().schedule().isGiven() || spec.backup().isPresent()) {
+            return dependencies(service);
+        }
+        List<Dependency> migrations =
+                services.keySet().stream()
+                        .flatMap(each -> dependencies(each).stream())
+                        .filter(each ->
+                                each.condition()
+                                                == Dependency.Condition
+                                                        .SERVICE_COMPLETED_SUCCESSFULLY
+                                        && services.containsKey(each.service()))
+                        .toList();
+        return withDependencies(migrations.stream().map(Dependency::service).toList())
+                        .contains(service)
+                ? dependencies(service)
+                : Stream.concat(dependencies(service).stream(), migrations.stream())
+                        .distinct()
+                        .toList();
+    }
 
-/// Whether a service is a job because another one waits for it to complete.
+    /// Whether a service is a job because another one waits for it to complete.
     public boolean isAwaitedJob(String service) {
         return source.dependencies().values().stream()
                 .flatMap(List::stream)

@@ -94,9 +94,7 @@ public final class Handover {
     void useRetained(RetainedCopy copy) throws InterruptedException {
         CopyMetadata metadata = copy.metadata();
         setPart(copy.volume(), null, "", copy.id());
-        addCopy(
-                ClaimedVolume.require(group, copy.volume()),
-                metadata.origin());
+        addCopy(ClaimedVolume.require(group, copy.volume()), metadata.origin());
     }
 
     /// @return the identity under which the command must stage its copy of the volume

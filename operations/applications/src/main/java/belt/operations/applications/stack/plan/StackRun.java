@@ -390,11 +390,11 @@ public final class StackRun {
     }
 
     /// The image of a planned spec, with the digest that earlier steps have found.
-public String imageOf(ServiceSpec spec) {
-return withDigest(spec, "").image();
-}
+    public String imageOf(ServiceSpec spec) {
+        return withDigest(spec, "").image();
+    }
 
-private ServiceSpec withVolumes(ServiceSpec spec) {
+    private ServiceSpec withVolumes(ServiceSpec spec) {
         return AnonymousVolumes.withImageVolumes(
                 spec, imageVolumes.getOrDefault(spec.name(), spec.container().imageVolumes()));
     }

@@ -1,17 +1,16 @@
 package belt.operations.applications.stack.snapshot;
 
-import java.util.Collection;
-import java.util.Collections;
 import belt.model.NetworkAttachmentConfig;
 import belt.model.ProjectMount;
 import belt.model.ServiceSpec;
 import belt.model.ServiceVolumes;
-import java.util.Set;
 import belt.operations.applications.stack.StackSpec;
-import java.util.stream.Stream;
-import java.util.TreeSet;
-
+import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /// Decides which claimed volumes a risky step puts at risk.
 ///
@@ -29,8 +28,12 @@ record AffectedVolumes(StackSpec stack, Collection<ServiceSpec> services, List<S
                         .filter(each ->
                                 needed.contains(each.name())
                                         || (!Collections.disjoint(networks(own), networks(each))
-                                                && !stack.withDependencies(List.of(each.name())).contains(own.name())));
-        return Stream.concat(Stream.of(own), reached).flatMap(each -> writtenBy(each).stream()).distinct().toList();
+                                                && !stack.withDependencies(List.of(each.name()))
+                                                        .contains(own.name())));
+        return Stream.concat(Stream.of(own), reached)
+                .flatMap(each -> writtenBy(each).stream())
+                .distinct()
+                .toList();
     }
 
     private static List<String> networks(ServiceSpec spec) {
@@ -39,7 +42,11 @@ record AffectedVolumes(StackSpec stack, Collection<ServiceSpec> services, List<S
 
     private List<String> writtenBy(ServiceSpec spec) {
         var volumes = new ServiceVolumes(spec);
-        return claims.stream().filter(claim -> volumes.needs(claim) && (volumes.writes(claim) || ProjectMount.isNodePath(claim))).toList();
+        return claims.stream()
+                .filter(claim ->
+                        volumes.needs(claim)
+                                && (volumes.writes(claim) || ProjectMount.isNodePath(claim)))
+                .toList();
     }
 
     /// The volumes that are consistent only together with this one, because a service writes to both. Sorted, and including it.

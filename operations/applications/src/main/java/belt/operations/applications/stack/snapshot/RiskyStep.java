@@ -1,18 +1,17 @@
 package belt.operations.applications.stack.snapshot;
 
-import java.util.Optional;
-import belt.operations.applications.stack.merge.Reconciler;
+import belt.model.ServiceSpec;
+import belt.model.image.ImageName;
 import belt.model.state.Release;
+import belt.operations.applications.stack.StackSpec;
+import belt.operations.applications.stack.merge.Reconciler;
 import belt.operations.applications.stack.plan.ReleaseState;
 import belt.operations.applications.stack.plan.ReleaseStep;
-import belt.model.ServiceSpec;
 import belt.operations.applications.stack.plan.ServiceStep;
 import belt.operations.applications.stack.plan.StackPlan;
-import belt.operations.applications.stack.StackSpec;
 import belt.operations.applications.stack.plan.StackStep;
-
 import java.util.List;
-import belt.model.image.ImageName;
+import java.util.Optional;
 
 /// A step that can change data in a way that the earlier code cannot read.
 ///
@@ -25,7 +24,11 @@ record RiskyStep(StackStep step, ServiceSpec service, String imageBefore) {
 
     private static Optional<RiskyStep> find(StackStep step, ReleaseStep.RecordRelease release) {
         if (step instanceof ServiceStep.RerunJob(var job)) {
-            return Optional.of(new RiskyStep(step, release.stack().services().getOrDefault(job.name(), job.spec()), ""));
+            return Optional.of(
+                    new RiskyStep(
+                            step,
+                            release.stack().services().getOrDefault(job.name(), job.spec()),
+                            ""));
         }
         ServiceSpec spec = step.deployed().orElse(null);
         if (spec == null || ReleaseState.isOneOff(spec) || spec.backup().isPresent()) {
@@ -52,7 +55,8 @@ record RiskyStep(StackStep step, ServiceSpec service, String imageBefore) {
     }
 
     static boolean isSameImage(String one, String other) {
-        return one.equals(other) || (ImageName.pinned(one) && other.endsWith(one.substring(one.indexOf('@'))));
+        return one.equals(other)
+                || (ImageName.pinned(one) && other.endsWith(one.substring(one.indexOf('@'))));
     }
 
     /// Completes "before".

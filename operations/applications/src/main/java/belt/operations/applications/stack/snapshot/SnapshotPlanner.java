@@ -1,33 +1,32 @@
 package belt.operations.applications.stack.snapshot;
 
-import java.util.ArrayList;
-import belt.core.ByteSize;
-import belt.operations.applications.stack.plan.ClaimStep;
 import belt.client.ClaimSummary;
 import belt.client.ClusterClient;
-import java.util.Collection;
-import java.util.Collections;
-import belt.model.state.DataSnapshot;
-import java.util.HashMap;
-import java.util.LinkedHashMap;
-import java.util.Map;
+import belt.client.NodeSummary;
+import belt.core.ByteSize;
 import belt.model.NodeDescription;
 import belt.model.NodeState;
-import belt.client.NodeSummary;
-import java.util.Objects;
-import java.util.Optional;
 import belt.model.ProjectMount;
-import belt.operations.applications.stack.plan.ReleaseStep;
 import belt.model.ServiceVolumes;
 import belt.model.SnapshotCost;
-import belt.operations.applications.stack.plan.StackPlan;
-import belt.operations.applications.stack.StackSpec;
-import belt.operations.applications.stack.plan.StackStep;
-import java.util.stream.Stream;
-import java.util.TreeMap;
 import belt.model.TypedResource;
-
+import belt.model.state.DataSnapshot;
+import belt.operations.applications.stack.StackSpec;
+import belt.operations.applications.stack.plan.ClaimStep;
+import belt.operations.applications.stack.plan.ReleaseStep;
+import belt.operations.applications.stack.plan.StackPlan;
+import belt.operations.applications.stack.plan.StackStep;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /// Adds a snapshot before the first step of a deployment that puts data at risk, or says why there is none. Changes nothing.
 public final class SnapshotPlanner {
@@ -85,7 +84,8 @@ public final class SnapshotPlanner {
 
     static StackPlan addTo(StackPlan plan, Cluster cluster) {
         return plan.findRelease()
-                .filter(_ -> plan.steps().stream().allMatch(step -> step.stoppedContainers().isEmpty()))
+                .filter(_ ->
+                        plan.steps().stream().allMatch(step -> step.stoppedContainers().isEmpty()))
                 .map(release -> new SnapshotPlanner(cluster, plan).plan(release))
                 .orElse(plan);
     }
@@ -96,12 +96,21 @@ public final class SnapshotPlanner {
         release.seen().current().specs().forEach(spec -> services.put(spec.name(), spec));
         services.keySet().removeAll(plan.removed());
         plan.services().forEach(spec -> services.put(spec.name(), spec));
-        if (risky.isEmpty() || services.values().stream().allMatch(spec -> new ServiceVolumes(spec).used().isEmpty())) {
+        if (risky.isEmpty()
+                || services.values().stream()
+                        .allMatch(spec -> new ServiceVolumes(spec).used().isEmpty())) {
             return plan;
         }
         readClaims(release.stack());
-        var affected = new AffectedVolumes(release.stack(), services.values(), List.copyOf(claims.keySet()));
-        List<List<String>> groups = risky.stream().flatMap(step -> affected.by(step).stream()).map(affected::groupOf).distinct().toList();
+        var affected =
+                new AffectedVolumes(
+                        release.stack(), services.values(), List.copyOf(claims.keySet()));
+        List<List<String>> groups =
+                risky.stream()
+                        .flatMap(step -> affected.by(step).stream())
+                        .map(affected::groupOf)
+                        .distinct()
+                        .toList();
         readCosts(groups.stream().flatMap(List::stream).toList());
 
         var steps = new ArrayList<>(plan.steps());
@@ -109,16 +118,30 @@ public final class SnapshotPlanner {
             if (group.stream().anyMatch(volume -> cost(volume).hasData())) {
                 findObstacle(group)
                         .ifPresentOrElse(
-                                reason -> steps.add(new StackStep.Keep("volume", String.join(", ", group), "no snapshot: " + reason)),
-                                () -> group.stream().filter(this::isWorthCopying).forEach(chosen::add));
+                                reason ->
+                                        steps.add(
+                                                new StackStep.Keep(
+                                                        "volume",
+                                                        String.join(", ", group),
+                                                        "no snapshot: " + reason)),
+                                () ->
+                                        group.stream()
+                                                .filter(this::isWorthCopying)
+                                                .forEach(chosen::add));
             }
         }
         List<RiskyStep> reasons =
                 risky.stream()
-                        .filter(step -> affected.by(step).stream().anyMatch(volume -> !Collections.disjoint(affected.groupOf(volume), chosen)))
+                        .filter(step ->
+                                affected.by(step).stream()
+                                        .anyMatch(volume ->
+                                                !Collections.disjoint(
+                                                        affected.groupOf(volume), chosen)))
                         .toList();
         if (!reasons.isEmpty()) {
-            steps.add(steps.indexOf(reasons.getFirst().step()), new SnapshotStep(List.copyOf(chosen), reasons, bytes(chosen.stream())));
+            steps.add(
+                    steps.indexOf(reasons.getFirst().step()),
+                    new SnapshotStep(List.copyOf(chosen), reasons, bytes(chosen.stream())));
         }
         return new StackPlan(plan.stack(), steps);
     }
@@ -126,9 +149,13 @@ public final class SnapshotPlanner {
     /// A claim without an identity has no data yet, except that of a path on the node.
     private void readClaims(StackSpec stack) {
         for (ClaimSummary claim : cluster.claims()) {
-            if (((claim.identity() != null && !claim.adopting()) || ProjectMount.isNodePath(claim.volume()))
+            if (((claim.identity() != null && !claim.adopting())
+                            || ProjectMount.isNodePath(claim.volume()))
                     && !stack.source().withoutSnapshots().covers(claim.volume(), stack)
-                    && plan.steps().stream().noneMatch(step -> step instanceof ClaimStep.ReleaseClaim(var released) && released.volume().equals(claim.volume()))) {
+                    && plan.steps().stream()
+                            .noneMatch(step ->
+                                    step instanceof ClaimStep.ReleaseClaim(var released)
+                                            && released.volume().equals(claim.volume()))) {
                 claims.put(claim.volume(), claim);
             }
         }
@@ -143,7 +170,9 @@ public final class SnapshotPlanner {
         var asked = new ArrayList<String>();
         for (String volume : volumes) {
             findKnownObstacle(claim(volume), nodes)
-                    .ifPresentOrElse(reason -> costs.put(volume, SnapshotCost.impossible(volume, reason)), () -> asked.add(volume));
+                    .ifPresentOrElse(
+                            reason -> costs.put(volume, SnapshotCost.impossible(volume, reason)),
+                            () -> asked.add(volume));
         }
         if (!asked.isEmpty()) {
             cluster.costs(asked).forEach(cost -> costs.put(cost.volume(), cost));
@@ -151,7 +180,11 @@ public final class SnapshotPlanner {
     }
 
     private static Optional<String> findKnownObstacle(ClaimSummary claim, List<NodeSummary> nodes) {
-        NodeSummary node = nodes.stream().filter(each -> each.id().equals(claim.nodeId())).findFirst().orElse(null);
+        NodeSummary node =
+                nodes.stream()
+                        .filter(each -> each.id().equals(claim.nodeId()))
+                        .findFirst()
+                        .orElse(null);
         if (ProjectMount.isNodePath(claim.volume())) {
             return Optional.of("it is a path on the node");
         }
@@ -170,7 +203,8 @@ public final class SnapshotPlanner {
     /// An empty volume is copied with the others of its service, so that returning to the snapshot empties it again.
     private boolean isWorthCopying(String volume) {
         SnapshotCost cost = cost(volume);
-        return cost.hasData() || (cost.obstacle().isEmpty() && !volume.contains(ProjectMount.VOLUME_INFIX));
+        return cost.hasData()
+                || (cost.obstacle().isEmpty() && !volume.contains(ProjectMount.VOLUME_INFIX));
     }
 
     private long bytes(Stream<String> volumes) {
@@ -183,12 +217,18 @@ public final class SnapshotPlanner {
             SnapshotCost cost = cost(volume);
             if (cost.hasData() && !cost.obstacle().isEmpty()) {
                 return Optional.of(
-                        group.stream().allMatch(other -> cost(other).obstacle().equals(cost.obstacle()))
+                        group.stream()
+                                        .allMatch(other ->
+                                                cost(other).obstacle().equals(cost.obstacle()))
                                 ? cost.obstacle()
-                                : "%s: %s; to copy only the others, set x-belt: {snapshot: false} on it".formatted(volume, cost.obstacle()));
+                                : "%s: %s; to copy only the others, set x-belt: {snapshot: false} on it"
+                                        .formatted(volume, cost.obstacle()));
             }
         }
-        return group.stream().filter(volume -> cost(volume).bytes() > 0).flatMap(volume -> findLackOfSpace(volume, group).stream()).findFirst();
+        return group.stream()
+                .filter(volume -> cost(volume).bytes() > 0)
+                .flatMap(volume -> findLackOfSpace(volume, group).stream())
+                .findFirst();
     }
 
     /// Half of the free space stays, because a migration may need as much again.
@@ -198,14 +238,20 @@ public final class SnapshotPlanner {
         long needed = bytes(all.stream().filter(each -> claim(each).nodeId().equals(node)));
         long free = cost(volume).freeBytes();
         if (needed > free / 2) {
-            free += DataSnapshot.superseded(cluster.snapshots(plan.stack()), all).stream()
-                    .flatMap(each -> each.value().present().stream())
-                    .filter(each -> each.node().value().equals(node))
-                    .mapToLong(DataSnapshot.Volume::bytes)
-                    .sum();
+            free +=
+                    DataSnapshot.superseded(cluster.snapshots(plan.stack()), all).stream()
+                            .flatMap(each -> each.value().present().stream())
+                            .filter(each -> each.node().value().equals(node))
+                            .mapToLong(DataSnapshot.Volume::bytes)
+                            .sum();
         }
         return needed <= free / 2
                 ? Optional.empty()
-                : Optional.of("%s is more than half of the %s that are free on %s".formatted(new ByteSize(needed), new ByteSize(free), claim(volume).hostname()));
+                : Optional.of(
+                        "%s is more than half of the %s that are free on %s"
+                                .formatted(
+                                        new ByteSize(needed),
+                                        new ByteSize(free),
+                                        claim(volume).hostname()));
     }
 }

@@ -1,0 +1,4 @@
+@NullMarked
+package belt.operations.applications.stack.snapshot;
+
+import org.jspecify.annotations.NullMarked;
