@@ -429,6 +429,11 @@ return withFeatures(node, List.of(), Stream.concat(ContainerFeatures.CURRENT.sup
     }
 
     public static Node withDeployments(Node node) {
-        return withFeatures(node, List.of(), NodeDescription.NETWORKS, DeploymentRequest.FEATURE);
+        return withFeatures(
+                node,
+                List.of(),
+                NodeDescription.NETWORKS,
+                DeploymentRequest.FEATURE,
+                NodeDescription.SNAPSHOTS);
     }
 }

@@ -147,9 +147,11 @@ actions.addAll(PreviewDisks.storing(view, node, report.results()));
             Stream.concat(Stream.ofNullable(change.before()), Stream.ofNullable(change.after()))
                     .forEach(claim -> {
                         nodes.add(claim.node());
-if (change.after() == null) {
-nodes.addAll(store.read(view -> SnapshotCopies.holders(view, claim.volume())));
-}
+                        if (change.after() == null) {
+                            nodes.addAll(
+                                    store.read(
+                                            view -> SnapshotCopies.holders(view, claim.volume())));
+                        }
                         nodes.addAll(
                                 store.read(
                                         view -> Set.copyOf(view.copies(claim.volume()).keySet())));
@@ -183,11 +185,12 @@ nodes.addAll(store.read(view -> SnapshotCopies.holders(view, claim.volume())));
                                         new Action.RemoveResource(
                                                 each.kind(), each.name(), each.meta().version()))
                                 .toList());
-        for (List<Action> actions : List.of(removals, store.read(SnapshotCopies::afterRemovalOfNodes))) {
-if (!actions.isEmpty()) {
-var _ = proposer.propose(actions); // repeated when the next node is removed
-}
-}
+        for (List<Action> actions :
+                List.of(removals, store.read(SnapshotCopies::afterRemovalOfNodes))) {
+            if (!actions.isEmpty()) {
+                var _ = proposer.propose(actions); // repeated when the next node is removed
+            }
+        }
     }
 
     /// Whether the claim's node is up and does not contradict the claim. If not, a retained copy may be the last one.
