@@ -1,11 +1,11 @@
 package belt.api;
 
-import java.time.Instant;
 import belt.core.Bytes;
 import belt.core.Secret;
 import belt.model.ImageStatus;
 import belt.model.ImageSummary;
 import belt.model.NodeId;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -145,15 +145,16 @@ public sealed interface ImageMessage extends Message {
     record KeepCopy(long number, String image, @Nullable Secret login) implements Order {}
 
     /// ↓ Remove names from a cluster image.
-///
-/// @param addedBefore if given, also delete the image, unless it has another name or was added or built again since this time
-record DropImage(long number, String digest, List<String> names, @Nullable Instant addedBefore) implements Order {
-public DropImage {
-names = List.copyOf(names);
-}
-}
+    ///
+    /// @param addedBefore if given, also delete the image, unless it has another name or was added or built again since this time
+    record DropImage(long number, String digest, List<String> names, @Nullable Instant addedBefore)
+            implements Order {
+        public DropImage {
+            names = List.copyOf(names);
+        }
+    }
 
-/// ↑ The answer to an {@link Order}.
+    /// ↑ The answer to an {@link Order}.
     ///
     /// @param error empty on success
     /// @param temporary whether the node could not try, because its engine or the leader did not respond

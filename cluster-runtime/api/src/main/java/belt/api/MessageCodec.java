@@ -82,7 +82,7 @@ public final class MessageCodec {
                     entry(81, ImageMessage.KeepCopy.class),
                     entry(82, ImageMessage.OrderResult.class),
                     entry(83, ImageMessage.LendImage.class),
-entry(84, ImageMessage.DropImage.class),
+                    entry(84, ImageMessage.DropImage.class),
                     entry(51, TaskMessage.MeasureUsage.class),
                     entry(52, TaskMessage.UsageReport.class),
                     entry(53, SessionMessage.SpotNotice.class),

@@ -211,10 +211,10 @@ public final class ClusterClient implements AutoCloseable {
     }
 
     public ProjectPreviewClient projectPreviews() {
- return new ProjectPreviewClient(api);
- }
+        return new ProjectPreviewClient(api);
+    }
 
- public UpgradeClient upgrades() {
+    public UpgradeClient upgrades() {
         return new UpgradeClient(api);
     }
 

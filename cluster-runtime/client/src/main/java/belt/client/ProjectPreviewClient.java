@@ -1,9 +1,8 @@
 package belt.client;
 
-import belt.core.json.JsonObject;
-import belt.core.codec.RecordCodec;
-
 import belt.core.BeltException;
+import belt.core.codec.RecordCodec;
+import belt.core.json.JsonObject;
 import belt.model.TypedResource;
 import belt.model.state.PreviewRequest;
 import belt.model.state.ProjectPreview;
@@ -68,10 +67,10 @@ public final class ProjectPreviewClient {
 
     /// Returns when the removal has begun. Has no effect on a later preview of the same name.
     public void remove(PreviewRequest opened) {
- api.post(path(opened) + "/remove");
+        api.post(path(opened) + "/remove");
     }
 
     private static String path(PreviewRequest opened) {
- return PATH + "/" + ApiRequests.word(opened.id());
+        return PATH + "/" + ApiRequests.word(opened.id());
     }
 }

@@ -418,11 +418,20 @@ public final class Specs {
     }
 
     /// The same with networks and registry images.
-public static Node withEveryFeature(Node node) {
-return withFeatures(node, List.of(), Stream.concat(ContainerFeatures.CURRENT.supported().stream(), Stream.of(NodeDescription.HANDOVERS, NodeDescription.NETWORKS, NodeDescription.REGISTRY_IMAGES)).toArray(String[]::new));
-}
+    public static Node withEveryFeature(Node node) {
+        return withFeatures(
+                node,
+                List.of(),
+                Stream.concat(
+                                ContainerFeatures.CURRENT.supported().stream(),
+                                Stream.of(
+                                        NodeDescription.HANDOVERS,
+                                        NodeDescription.NETWORKS,
+                                        NodeDescription.REGISTRY_IMAGES))
+                        .toArray(String[]::new));
+    }
 
-/// The node with a beltd that supports every container setting.
+    /// The node with a beltd that supports every container setting.
     public static Node withContainerFeatures(Node node) {
         return withFeatures(
                 node, List.of(), ContainerFeatures.CURRENT.supported().toArray(String[]::new));

@@ -1,11 +1,10 @@
 package belt.model;
 
-import belt.model.state.ProjectPreview;
-
 import belt.core.BeltException;
 import belt.model.deploy.request.DeploymentRequest;
 import belt.model.image.FileIndex;
 import belt.model.setting.RunState;
+import belt.model.state.ProjectPreview;
 import java.lang.reflect.RecordComponent;
 import java.util.Arrays;
 import java.util.List;
@@ -41,8 +40,8 @@ public final class ContainerFeatures {
                         Stream.of(
                                 RunState.FEATURE,
                                 FileIndex.FEATURE,
- ProjectPreview.FEATURE,
- SecretReferences.FEATURE,
+                                ProjectPreview.FEATURE,
+                                SecretReferences.FEATURE,
                                 DeploymentRequest.FEATURE))
                 .toList();
     }

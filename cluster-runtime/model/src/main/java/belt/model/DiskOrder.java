@@ -35,12 +35,12 @@ public record DiskOrder(
         /// Fails with the reason why the volume does not have the identity that its claim names. Changes nothing.
         CHECK_ACTIVE,
 
-/// Makes retained copies that show several volumes at one moment.
-SNAPSHOT,
+        /// Makes retained copies that show several volumes at one moment.
+        SNAPSHOT,
 
-/// Deletes the volumes of a preview that match the name, with all of their copies. With an identity, only those of its data set.
-DELETE
-}
+        /// Deletes the volumes of a preview that match the name, with all of their copies. With an identity, only those of its data set.
+        DELETE
+    }
 
     /// @param identity the one that the volume must have
     /// @param copy the id of the copy to make

@@ -129,13 +129,18 @@ public record ServiceVolumes(ServiceSpec spec) {
     }
 
     /// All that it mounts or lists, even as a global service.
-public List<String> named() {
-return Stream.concat(
- spec.container().mounts().stream().filter(Mount::isNamedVolume).map(Mount::source), spec.claims().volumes().stream())
- .map(name -> ClaimLabel.forService(name, service())).distinct().toList();
-}
+    public List<String> named() {
+        return Stream.concat(
+                        spec.container().mounts().stream()
+                                .filter(Mount::isNamedVolume)
+                                .map(Mount::source),
+                        spec.claims().volumes().stream())
+                .map(name -> ClaimLabel.forService(name, service()))
+                .distinct()
+                .toList();
+    }
 
-/// The volumes that the service's label claims.
+    /// The volumes that the service's label claims.
     public List<String> listed() {
         return isGlobal() ? List.of() : names(spec.claims().volumes());
     }

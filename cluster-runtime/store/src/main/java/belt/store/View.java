@@ -1,6 +1,5 @@
 package belt.store;
 
-import belt.model.state.ProjectPreview;
 import belt.model.AttachedContainer;
 import belt.model.Cluster;
 import belt.model.ClusterRestore;
@@ -22,6 +21,7 @@ import belt.model.Task;
 import belt.model.TaskId;
 import belt.model.TaskState;
 import belt.model.VolumeClaim;
+import belt.model.state.ProjectPreview;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -152,16 +152,19 @@ public interface View {
     }
 
     /// The preview that has a stack's name.
-default Optional<ProjectPreview> preview(String stack) {
-return find(ProjectPreview.KIND, stack).filter(preview -> preview.state() != ProjectPreview.State.REMOVED);
-}
+    default Optional<ProjectPreview> preview(String stack) {
+        return find(ProjectPreview.KIND, stack)
+                .filter(preview -> preview.state() != ProjectPreview.State.REMOVED);
+    }
 
-/// Those whose names are reserved.
-default List<ProjectPreview> previews() {
-return resources(ProjectPreview.KIND).stream().flatMap(stored -> preview(stored.name()).stream()).toList();
-}
+    /// Those whose names are reserved.
+    default List<ProjectPreview> previews() {
+        return resources(ProjectPreview.KIND).stream()
+                .flatMap(stored -> preview(stored.name()).stream())
+                .toList();
+    }
 
-/// The latest changes that somebody asked for, the oldest first.
+    /// The latest changes that somebody asked for, the oldest first.
     Collection<PastChange> history();
 
     /// The version of the last transaction.

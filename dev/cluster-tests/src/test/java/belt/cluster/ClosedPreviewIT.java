@@ -80,13 +80,19 @@ class ClosedPreviewIT extends SharedCluster {
     void itReachesNothingAndLeavesNothing() throws Exception {
         sh.ok(
                 "echo 2 >app/release; BELT_PREVIEW_PASSWORD=a-long-example belt compose up -y --preview=copy --data-from shop");
-        assertThat(sh.ok("belt compose -p shop-copy exec -T web busybox cat /data/rows")).isEqualTo("order");
+        assertThat(sh.ok("belt compose -p shop-copy exec -T web busybox cat /data/rows"))
+                .isEqualTo("order");
         assertThat(reaches("shop-copy", "web")).isEqualTo("yes");
-        for (String server : List.of("belt-proxy", sh.ok("belt ip node1"), sh.ok("belt ip node2"))) {
+        for (String server :
+                List.of("belt-proxy", sh.ok("belt ip node1"), sh.ok("belt ip node2"))) {
             assertThat(reaches("shop", server)).as("%s from the shop", server).isEqualTo("yes");
-            assertThat(reaches("shop-copy", server)).as("%s from the preview", server).isEqualTo("no");
+            assertThat(reaches("shop-copy", server))
+                    .as("%s from the preview", server)
+                    .isEqualTo("no");
         }
-        assertThat(sh.run("belt docker service update -d --publish-add 8080:80 shop-copy_web").err())
+        assertThat(
+                        sh.run("belt docker service update -d --publish-add 8080:80 shop-copy_web")
+                                .err())
                 .contains("closed preview shop-copy");
 
         sh.ok("belt machine kill -y node2");

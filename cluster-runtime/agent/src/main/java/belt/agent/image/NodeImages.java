@@ -1,7 +1,5 @@
 package belt.agent.image;
 
-import belt.model.image.BuildStream;
-
 import belt.agent.bind.ProjectFiles;
 import belt.agent.lock.KeyedLocks;
 import belt.api.ImageMessage;
@@ -15,6 +13,7 @@ import belt.engine.EngineProblem;
 import belt.model.ImageStatus;
 import belt.model.ImageSummary;
 import belt.model.NodeId;
+import belt.model.image.BuildStream;
 import belt.model.image.BuilderInfo;
 import belt.model.image.ClusterImage;
 import belt.model.image.CopiedFile;
@@ -244,7 +243,7 @@ public final class NodeImages {
             switch (order) {
                 case ImageMessage.PrepareImages images -> prepare(images);
                 case ImageMessage.DropImage drop -> drop(drop, current.exchange().store());
-case ImageMessage.KeepCopy copy ->
+                case ImageMessage.KeepCopy copy ->
                         current.copies()
                                 .keep(
                                         RegistryImage.find(copy.image()).orElseThrow(),
@@ -259,28 +258,36 @@ case ImageMessage.KeepCopy copy ->
     }
 
     /// @throws BeltException.Unreachable while the image, or the store, is in use
-private void drop(ImageMessage.DropImage order, ImageStore store) throws IOException, InterruptedException {
-for (String name : order.names()) {
-store.untag(name);
-}
-Instant before = order.addedBefore();
-boolean done = before == null || store.whileUnused(() -> {
-if (store.find(order.digest()).filter(image -> image.summary().tags().isEmpty() && !image.added().isAfter(before)).isEmpty()) {
-return true;
-}
-if (!removeFromEngine(order.digest())) {
-return false;
-}
-store.remove(order.digest());
-store.sweep();
-return true;
-});
-if (!done) {
-throw new BeltException.Unreachable(NodeImageProblem.UNAVAILABLE, "image " + order.digest() + " is in use");
-}
-}
+    private void drop(ImageMessage.DropImage order, ImageStore store)
+            throws IOException, InterruptedException {
+        for (String name : order.names()) {
+            store.untag(name);
+        }
+        Instant before = order.addedBefore();
+        boolean done =
+                before == null
+                        || store.whileUnused(() -> {
+                            if (store.find(order.digest())
+                                    .filter(image ->
+                                            image.summary().tags().isEmpty()
+                                                    && !image.added().isAfter(before))
+                                    .isEmpty()) {
+                                return true;
+                            }
+                            if (!removeFromEngine(order.digest())) {
+                                return false;
+                            }
+                            store.remove(order.digest());
+                            store.sweep();
+                            return true;
+                        });
+        if (!done) {
+            throw new BeltException.Unreachable(
+                    NodeImageProblem.UNAVAILABLE, "image " + order.digest() + " is in use");
+        }
+    }
 
-private void prepare(ImageMessage.PrepareImages order) throws InterruptedException {
+    private void prepare(ImageMessage.PrepareImages order) throws InterruptedException {
         try {
             provide(order.image(), order.login());
         } catch (BeltException.Unreachable e) {
@@ -420,9 +427,9 @@ private void prepare(ImageMessage.PrepareImages order) throws InterruptedExcepti
     private String adopt(String id) throws IOException, InterruptedException {
         ImageStore store = exchange().store();
         if (store.find(id).isPresent()) {
-// dates it again, so that it does not go with a preview that has built the same
-return store.add(id).digest();
-}
+            // dates it again, so that it does not go with a preview that has built the same
+            return store.add(id).digest();
+        }
         try {
             Path known = engineRoot;
             Path root = known == null ? engine.images().folder() : known;

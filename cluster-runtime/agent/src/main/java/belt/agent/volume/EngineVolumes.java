@@ -188,8 +188,10 @@ public final class EngineVolumes implements LocalVolumes {
                 staging.replacePath(volume, identityOf(order));
                 yield true;
             }
-            case DELETE -> slowOrders.advance(order, () -> new PreviewVolumes(catalog, storage).delete(order));
-case RETIRE -> {
+            case DELETE ->
+                    slowOrders.advance(
+                            order, () -> new PreviewVolumes(catalog, storage).delete(order));
+            case RETIRE -> {
                 staging.retire(volume, order.identity());
                 yield true;
             }

@@ -1,23 +1,22 @@
 package belt.agent.volume;
 
-import java.util.ArrayList;
-import belt.core.BeltException;
-import belt.model.CopyMetadata;
-import belt.core.Deadline;
-import belt.model.DiskOrder;
-import org.slf4j.LoggerFactory;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import belt.model.ServiceVolumes;
-import belt.core.StackLabel;
-import belt.model.VolumeIdentity;
-
 import belt.agent.volume.CopyStore.Copy;
+import belt.core.BeltException;
+import belt.core.Deadline;
+import belt.core.StackLabel;
 import belt.engine.EngineVolume;
 import belt.engine.VolumeCatalog;
+import belt.model.CopyMetadata;
+import belt.model.DiskOrder;
+import belt.model.ServiceVolumes;
+import belt.model.VolumeIdentity;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// Deletes the volumes of a preview that has ended, with their staged and retained copies. Whatever was not created for the preview stays,
 /// even under one of its names.

@@ -1,17 +1,15 @@
 package belt.agent.volume;
 
-import belt.core.Deadline;
-import belt.model.DiskOrder;
-import org.jspecify.annotations.Nullable;
-import belt.core.StackLabel;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import belt.agent.testing.PrivateEngine;
 import belt.core.BeltException;
+import belt.core.Deadline;
 import belt.core.RandomId;
+import belt.core.StackLabel;
 import belt.linux.Command;
+import belt.model.DiskOrder;
 import belt.model.InactiveCopy;
 import belt.model.LocalVolume;
 import belt.model.Meta;
@@ -28,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -150,28 +149,51 @@ class EngineVolumesIT {
     }
 
     @Test
-void aPreviewsVolumeIsDeletedWithItsCopiesAndNoOtherIs() throws Exception {
-Map<String, String> labels = Map.of(StackLabel.NAME, "pr");
-Files.writeString(docker.engine.volumes().create("pr_data-1", labels, Map.of()).mountpoint().resolve("file"), "rows");
-volumes.identify("pr_data-1", first);
-volumes.staging().stage("pr_data-2", second, labels);
-docker.engine.volumes().create("pr_data-3", Map.of(), Map.of());
+    void aPreviewsVolumeIsDeletedWithItsCopiesAndNoOtherIs() throws Exception {
+        Map<String, String> labels = Map.of(StackLabel.NAME, "pr");
+        Files.writeString(
+                docker.engine
+                        .volumes()
+                        .create("pr_data-1", labels, Map.of())
+                        .mountpoint()
+                        .resolve("file"),
+                "rows");
+        volumes.identify("pr_data-1", first);
+        volumes.staging().stage("pr_data-2", second, labels);
+        docker.engine.volumes().create("pr_data-3", Map.of(), Map.of());
 
-delete("pr_data-{{.Task.Slot}}", VolumeIdentity.create());
-assertThat(volumes.list().find("pr_data-1")).isPresent();
+        delete("pr_data-{{.Task.Slot}}", VolumeIdentity.create());
+        assertThat(volumes.list().find("pr_data-1")).isPresent();
 
-delete("pr_data-{{.Task.Slot}}", null);
-assertThat(volumes.list().volumes()).map(LocalVolume::name).filteredOn(each -> each.startsWith("pr_")).containsExactly("pr_data-3");
-assertThat(volumes.copies()).noneMatch(each -> each.metadata().volume().startsWith("pr_"));
-}
+        delete("pr_data-{{.Task.Slot}}", null);
+        assertThat(volumes.list().volumes())
+                .map(LocalVolume::name)
+                .filteredOn(each -> each.startsWith("pr_"))
+                .containsExactly("pr_data-3");
+        assertThat(volumes.copies()).noneMatch(each -> each.metadata().volume().startsWith("pr_"));
+    }
 
-private void delete(String volume, @Nullable VolumeIdentity dataSet) throws InterruptedException {
-var order = new DiskOrder(RandomId.next(), new NodeId("node"), DiskOrder.Kind.DELETE, volume, dataSet, "", List.of(), false, "");
-assertThat(Deadline.in(Duration.ofMinutes(1)).await(Duration.ofMillis(10), () -> volumes.carryOut(order))).isTrue();
-}
+    private void delete(String volume, @Nullable VolumeIdentity dataSet)
+            throws InterruptedException {
+        var order =
+                new DiskOrder(
+                        RandomId.next(),
+                        new NodeId("node"),
+                        DiskOrder.Kind.DELETE,
+                        volume,
+                        dataSet,
+                        "",
+                        List.of(),
+                        false,
+                        "");
+        assertThat(
+                        Deadline.in(Duration.ofMinutes(1))
+                                .await(Duration.ofMillis(10), () -> volumes.carryOut(order)))
+                .isTrue();
+    }
 
-@Test
-void aMountedVolumeIsNotReplaced() throws Exception {
+    @Test
+    void aMountedVolumeIsNotReplaced() throws Exception {
         stageSecond();
         volumes.staging().seal(name, second);
         docker.docker(

@@ -1,7 +1,5 @@
 package belt.control.dns;
 
-import belt.model.state.ProjectPreview;
-
 import belt.control.ops.ResourceOps;
 import belt.core.Deadline;
 import belt.core.Loop;
@@ -18,6 +16,7 @@ import belt.model.dns.DnsStatus.Challenge;
 import belt.model.dns.DnsStatus.Host;
 import belt.model.route.Route;
 import belt.model.state.AcmeOrder;
+import belt.model.state.ProjectPreview;
 import belt.store.Change;
 import belt.store.Proposer;
 import belt.store.Store;
@@ -201,16 +200,22 @@ public final class DnsKeeper implements AutoCloseable {
         }
         hosts.keySet().removeIf(name -> settings.findZone(name).isEmpty());
         Instant now = clock.instant();
-// The host of a preview that has ended does not return.
-Set<String> ended = view.previews().stream().filter(ProjectPreview::isEnding).flatMap(preview -> preview.holdings().hosts().stream()).collect(Collectors.toSet());
-hosts.replaceAll((name, host) ->
+        // The host of a preview that has ended does not return.
+        Set<String> ended =
+                view.previews().stream()
+                        .filter(ProjectPreview::isEnding)
+                        .flatMap(preview -> preview.holdings().hosts().stream())
+                        .collect(Collectors.toSet());
+        hosts.replaceAll((name, host) ->
                 new Host(
                         name,
                         host.claimed(),
                         host.problem(),
                         routed.contains(name)
                                 ? null
-                                : ended.contains(name) ? Instant.EPOCH : Objects.requireNonNullElse(host.unroutedSince(), now),
+                                : ended.contains(name)
+                                        ? Instant.EPOCH
+                                        : Objects.requireNonNullElse(host.unroutedSince(), now),
                         host.claimed()
                                 ? Objects.requireNonNullElse(
                                         host.visibleAt(), now.plus(settings.challengeDelay()))

@@ -1,11 +1,10 @@
 package belt.control.health;
 
-import belt.model.state.ProjectPreview;
-
 import belt.core.ShellWords;
 import belt.model.health.ClusterProblem;
 import belt.model.health.ProblemKind;
 import belt.model.health.ServiceCause;
+import belt.model.state.ProjectPreview;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -56,11 +55,13 @@ record Condition(
     }
 
     /// Nobody is to be called because a preview is broken.
-boolean concerns(ProjectPreview preview) {
-return owner.startsWith(preview.stack() + "_") || (kind == ProblemKind.DNS_FAILING && preview.holdings().hosts().contains(subject));
-}
+    boolean concerns(ProjectPreview preview) {
+        return owner.startsWith(preview.stack() + "_")
+                || (kind == ProblemKind.DNS_FAILING
+                        && preview.holdings().hosts().contains(subject));
+    }
 
-ClusterProblem.Key key() {
+    ClusterProblem.Key key() {
         return new ClusterProblem.Key(kind, subject);
     }
 

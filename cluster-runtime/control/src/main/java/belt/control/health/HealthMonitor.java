@@ -168,7 +168,8 @@ public final class HealthMonitor implements AutoCloseable {
             checkServices(view, now, found::add);
             checkDns(view, found::add);
             new RecoveryRules(view, now, found::add).check();
-view.previews().forEach(preview -> found.removeIf(condition -> condition.concerns(preview)));
+            view.previews()
+                    .forEach(preview -> found.removeIf(condition -> condition.concerns(preview)));
             return true;
         });
         notifier.errors()

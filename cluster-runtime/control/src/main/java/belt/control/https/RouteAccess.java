@@ -1,12 +1,11 @@
 package belt.control.https;
 
-import belt.model.state.ProjectPreview;
-
-import belt.model.Network;
 import belt.control.ops.RouteChecks;
 import belt.model.FileKind;
+import belt.model.Network;
 import belt.model.route.PasswordFile;
 import belt.model.route.Protection;
+import belt.model.state.ProjectPreview;
 import belt.store.View;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,17 +32,27 @@ record RouteAccess(SortedMap<String, UserList> users, List<String> closedSubnets
                 .filter(name -> !name.isEmpty())
                 .distinct()
                 .forEach(name -> find(view, name).ifPresent(list -> users.put(name, list)));
-        return new RouteAccess(users, table.entries().stream()
- .filter(entry -> view.preview(entry.spec().project()).filter(ProjectPreview::closed).isPresent())
- .flatMap(entry -> view.network(entry.network()).stream())
- .flatMap(network -> network.subnets().stream())
- .map(Network.Subnet::range).distinct().sorted().toList());
-}
+        return new RouteAccess(
+                users,
+                table.entries().stream()
+                        .filter(entry ->
+                                view.preview(entry.spec().project())
+                                        .filter(ProjectPreview::closed)
+                                        .isPresent())
+                        .flatMap(entry -> view.network(entry.network()).stream())
+                        .flatMap(network -> network.subnets().stream())
+                        .map(Network.Subnet::range)
+                        .distinct()
+                        .sorted()
+                        .toList());
+    }
 
-/// The proxy's address on the network of a closed preview would lead that preview to every route.
-List<String> frontendRules() {
-return closedSubnets.stream().map(subnet -> "tcp-request connection reject if { dst " + subnet + " }").toList();
-}
+    /// The proxy's address on the network of a closed preview would lead that preview to every route.
+    List<String> frontendRules() {
+        return closedSubnets.stream()
+                .map(subnet -> "tcp-request connection reject if { dst " + subnet + " }")
+                .toList();
+    }
 
     private static Optional<UserList> find(View view, String name) {
         try {

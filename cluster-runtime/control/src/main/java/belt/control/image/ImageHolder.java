@@ -1,8 +1,5 @@
 package belt.control.image;
 
-import java.util.HashSet;
-import java.util.Set;
-
 import belt.api.ImageMessage;
 import belt.control.dispatcher.NodeLink;
 import belt.control.slot.ImagePreparer;
@@ -16,9 +13,11 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
@@ -45,9 +44,9 @@ final class ImageHolder {
     final Map<String, Instant> ordered = new HashMap<>();
 
     /// The orders to drop an image that it has carried out, each with the number 0.
-final Set<ImageMessage.DropImage> dropped = new HashSet<>();
+    final Set<ImageMessage.DropImage> dropped = new HashSet<>();
 
-private final Map<String, ImageSummary> held = new HashMap<>();
+    private final Map<String, ImageSummary> held = new HashMap<>();
     private ImageMessage.ImageReport report =
             new ImageMessage.ImageReport("", 0, List.of(), List.of(), Map.of());
 
@@ -68,7 +67,7 @@ private final Map<String, ImageSummary> held = new HashMap<>();
                 .filter(each -> ClusterImage.isDigest(each.digest()))
                 .forEach(each -> held.put(each.digest(), each));
         dropped.removeIf(order -> !held.containsKey(order.digest()));
-incoming.keySet().retainAll(latest.fetching());
+        incoming.keySet().retainAll(latest.fetching());
         sent.keySet().removeIf(digest -> !held.containsKey(digest) && !hasCopy(digest));
     }
 

@@ -1,7 +1,5 @@
 package belt.control.image;
 
-import belt.model.state.ProjectPreview;
-
 import belt.api.ImageMessage;
 import belt.control.dispatcher.NodeLink;
 import belt.control.slot.ImagePreparer;
@@ -16,6 +14,7 @@ import belt.model.ServiceSpec;
 import belt.model.TaskRuntime;
 import belt.model.image.BuilderInfo;
 import belt.model.image.ClusterImage;
+import belt.model.state.ProjectPreview;
 import belt.store.View;
 import java.time.Duration;
 import java.time.Instant;
@@ -323,9 +322,10 @@ final class ImageRouting {
                         each.ordered.values().removeIf(at -> at.plus(ORDER_AGAIN).isBefore(now)));
         var catalog = new ImageCatalog(holders.values(), view);
         Set<String> wanted = catalog.wanted(now);
-var previews = PreviewImages.of(view, holders.values(), catalog);
-view.resources(ProjectPreview.KIND).forEach(stored -> previews.drop(ProjectPreview.KIND.decode(stored), wanted));
-previews.images().stream()
+        var previews = PreviewImages.of(view, holders.values(), catalog);
+        view.resources(ProjectPreview.KIND)
+                .forEach(stored -> previews.drop(ProjectPreview.KIND.decode(stored), wanted));
+        previews.images().stream()
                 .map(ImageStatus::image)
                 .filter(image -> wanted.contains(image.digest()))
                 .forEach(image ->
@@ -350,11 +350,14 @@ previews.images().stream()
     }
 
     /// See {@link ImageTracker#drop}.
-boolean drop(View view, ProjectPreview preview) {
-return isComplete(view) && PreviewImages.of(view, holders.values(), new ImageCatalog(holders.values(), view)).drop(preview, new HashSet<>());
-}
+    boolean drop(View view, ProjectPreview preview) {
+        return isComplete(view)
+                && PreviewImages.of(
+                                view, holders.values(), new ImageCatalog(holders.values(), view))
+                        .drop(preview, new HashSet<>());
+    }
 
-/// See {@link ImageTracker#name}.
+    /// See {@link ImageTracker#name}.
     boolean name(View view, ClusterImage image) {
         Optional<ImageSummary> named = find(view, image.pinned(""));
         if (named.filter(each -> each.digest().equals(image.digest())).isPresent()) {

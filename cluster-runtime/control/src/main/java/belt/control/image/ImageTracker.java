@@ -1,7 +1,5 @@
 package belt.control.image;
 
-import belt.model.state.ProjectPreview;
-
 import belt.api.ImageMessage;
 import belt.control.dispatcher.NodeLink;
 import belt.control.slot.ImagePreparer;
@@ -11,6 +9,7 @@ import belt.model.ImageSummary;
 import belt.model.NodeId;
 import belt.model.ServiceSpec;
 import belt.model.image.ClusterImage;
+import belt.model.state.ProjectPreview;
 import belt.store.Store;
 import belt.store.View;
 import java.time.Duration;
@@ -74,13 +73,13 @@ public final class ImageTracker implements ImagePreparer, AutoCloseable {
     }
 
     /// Tells the nodes to delete the images that only a preview has used, and returns whether none of them has one left.
-public boolean drop(ProjectPreview preview) {
-var result = new CompletableFuture<Boolean>();
-inbox.add(view -> result.complete(routing.drop(view, preview)));
-return result.completeOnTimeout(false, QUERY_SECONDS, TimeUnit.SECONDS).join();
-}
+    public boolean drop(ProjectPreview preview) {
+        var result = new CompletableFuture<Boolean>();
+        inbox.add(view -> result.complete(routing.drop(view, preview)));
+        return result.completeOnTimeout(false, QUERY_SECONDS, TimeUnit.SECONDS).join();
+    }
 
-/// Lets a node fetch the images of a service of which it has no task yet. Does not block.
+    /// Lets a node fetch the images of a service of which it has no task yet. Does not block.
     public void lend(NodeId node, ServiceSpec spec) {
         inbox.add(_ -> routing.lend(node, spec));
     }

@@ -79,7 +79,7 @@ public final class FileOps {
                                 cluster.withDataKey(key.text()), cluster.meta().version()));
             }
             actions.add(new Action.PutFile(file, 0));
-actions.addAll(store.read(view -> new PreviewChecks(view).admit(spec)));
+            actions.addAll(store.read(view -> new PreviewChecks(view).admit(spec)));
             if (commit.of(actions.toArray(Action[]::new)) instanceof TxResult.Committed) {
                 return id;
             }
@@ -107,9 +107,12 @@ actions.addAll(store.read(view -> new PreviewChecks(view).admit(spec)));
     public void relabel(String id, long version, Map<String, String> labels) {
         StoredFile file =
                 store.read(view -> view.file(id)).orElseThrow(() -> SwarmTexts.fileNotFound(id));
-        var actions = new ArrayList<>(store.read(view -> new PreviewChecks(view).admitRelabeling(file, labels)));
-actions.addFirst(new Action.PutFile(file.withLabels(labels), version));
-if (file.meta().version() != version || commit.of(actions.toArray(Action[]::new)) instanceof TxResult.Conflict) {
+        var actions =
+                new ArrayList<>(
+                        store.read(view -> new PreviewChecks(view).admitRelabeling(file, labels)));
+        actions.addFirst(new Action.PutFile(file.withLabels(labels), version));
+        if (file.meta().version() != version
+                || commit.of(actions.toArray(Action[]::new)) instanceof TxResult.Conflict) {
             throw SwarmTexts.outOfSequence();
         }
     }

@@ -1,7 +1,5 @@
 package belt.control.ops;
 
-import java.util.ArrayList;
-
 import belt.control.allocator.IngressNetwork;
 import belt.control.allocator.NetworkAllocator;
 import belt.core.Deadline;
@@ -19,6 +17,7 @@ import belt.store.Store;
 import belt.store.TxResult;
 import belt.store.View;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -54,9 +53,9 @@ public final class NetworkOps {
         String id = RandomId.next();
         while (true) {
             var actions = new ArrayList<>(store.read(view -> new PreviewChecks(view).admit(spec)));
-Network network = store.read(view -> allocated(view, id, spec));
-actions.addFirst(new Action.PutNetwork(network, 0));
-if (commit.of(actions.toArray(Action[]::new)) instanceof TxResult.Committed) {
+            Network network = store.read(view -> allocated(view, id, spec));
+            actions.addFirst(new Action.PutNetwork(network, 0));
+            if (commit.of(actions.toArray(Action[]::new)) instanceof TxResult.Committed) {
                 return store.read(view -> view.network(id)).orElse(network);
             }
             // another network was stored in the meantime: the next attempt avoids its subnets, or

@@ -1,45 +1,43 @@
 package belt.control.ops;
 
-import java.time.Duration;
-import belt.core.Durations;
-import belt.model.route.ProxyLabels;
-
-import belt.core.BeltException;
-import java.util.stream.Collectors;
-import belt.model.project.Confinement;
 import belt.control.problem.ControlProblem;
+import belt.control.volume.PreviewDisks;
+import belt.core.BeltException;
+import belt.core.Durations;
+import belt.core.StackLabel;
+import belt.model.FileKind;
+import belt.model.FileSpec;
+import belt.model.Network;
+import belt.model.NetworkAttachmentConfig;
+import belt.model.NetworkSpec;
+import belt.model.Service;
+import belt.model.ServiceSpec;
+import belt.model.ServiceVolumes;
+import belt.model.StoredFile;
 import belt.model.deploy.DeploymentKind;
 import belt.model.deploy.DeploymentState;
 import belt.model.dns.DnsSettings;
 import belt.model.dns.DnsStatus;
-import belt.model.FileKind;
-import belt.model.FileSpec;
+import belt.model.image.ClusterImage;
+import belt.model.project.Confined;
+import belt.model.project.Confinement;
+import belt.model.route.ProxyLabels;
+import belt.model.route.Route;
 import belt.model.state.HostCertificate;
-import java.time.Instant;
-import java.util.Locale;
-import java.util.Map;
-import belt.model.NetworkAttachmentConfig;
-import belt.model.NetworkSpec;
-import java.util.Optional;
-import java.nio.file.Path;
-import belt.control.volume.PreviewDisks;
 import belt.model.state.PreviewRequest;
 import belt.model.state.ProjectPreview;
-import belt.model.ServiceSpec;
-import belt.model.ServiceVolumes;
-import belt.core.StackLabel;
-import belt.model.StoredFile;
-import java.util.stream.Stream;
-
-import belt.model.Network;
-import belt.model.Service;
-import belt.model.project.Confined;
-import belt.model.route.Route;
-import belt.model.image.ClusterImage;
 import belt.model.state.ProjectPreview.State;
 import belt.store.Action;
 import belt.store.View;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Keeps the objects of previews apart from all others. The actions that a check returns belong in the transaction of the write: they record
 /// what the preview owns, and conflict if it was opened, changed or ended since the check.
@@ -47,7 +45,7 @@ record PreviewChecks(View view) {
     /// Of each kind, so that the record stays small.
     private static final int MAX_HOLDINGS = 500;
 
-private static final Duration LATE_DEPLOYMENTS = Duration.ofHours(1);
+    private static final Duration LATE_DEPLOYMENTS = Duration.ofHours(1);
 
     /// The version of the preview that has a stack's name, or had it; 0 if there is none.
     long version(String stack) {
@@ -72,11 +70,11 @@ private static final Duration LATE_DEPLOYMENTS = Duration.ofHours(1);
         namesIn(named).forEach(name -> requireUnreserved(subject, stack, name));
         ProjectPreview preview = view.preview(stack).orElse(null);
         if (preview == null) {
-requireNoRecentPreview(subject, stack, now);
-return stack.equals(former) ? List.of() : requireNoPreview(stack);
-}
-requireDeployable(preview, subject, spec.name());
-Confined<ServiceSpec> confined = Confinement.of(preview.request()).confine(named);
+            requireNoRecentPreview(subject, stack, now);
+            return stack.equals(former) ? List.of() : requireNoPreview(stack);
+        }
+        requireDeployable(preview, subject, spec.name());
+        Confined<ServiceSpec> confined = Confinement.of(preview.request()).confine(named);
         if (!confined.dropped().isEmpty()) {
             throw forbidden(preview, subject, confined.dropped());
         }
@@ -171,17 +169,19 @@ Confined<ServiceSpec> confined = Confinement.of(preview.request()).confine(named
     }
 
     /// A deployment that comes too late for its preview would create a project that never expires.
-private void requireNoRecentPreview(String subject, String stack, Instant now) {
-view.resource(ProjectPreview.KIND, stack)
- .filter(stored -> ProjectPreview.KIND.decode(stored).times().seeded() != null)
- .map(stored -> ProjectPreview.KIND.decode(stored).times().ended())
- .filter(ended -> now.isBefore(ended.plus(LATE_DEPLOYMENTS)))
- .ifPresent(_ -> {
- throw refusal("%s cannot be stored: the preview %s has expired or was removed, and for %s its name is only available to another preview".formatted(subject, stack, Durations.text(LATE_DEPLOYMENTS)));
- });
-}
+    private void requireNoRecentPreview(String subject, String stack, Instant now) {
+        view.resource(ProjectPreview.KIND, stack)
+                .filter(stored -> ProjectPreview.KIND.decode(stored).times().seeded() != null)
+                .map(stored -> ProjectPreview.KIND.decode(stored).times().ended())
+                .filter(ended -> now.isBefore(ended.plus(LATE_DEPLOYMENTS)))
+                .ifPresent(_ -> {
+                    throw refusal(
+                            "%s cannot be stored: the preview %s has expired or was removed, and for %s its name is only available to another preview"
+                                    .formatted(subject, stack, Durations.text(LATE_DEPLOYMENTS)));
+                });
+    }
 
-/// Changes nothing, but conflicts if a preview of this name has been opened.
+    /// Changes nothing, but conflicts if a preview of this name has been opened.
     private List<Action> requireNoPreview(String stack) {
         if (!PreviewRequest.isName(stack)
                 || view.managers().stream().noneMatch(ProjectPreview::isKnownTo)) {
@@ -297,7 +297,8 @@ view.resource(ProjectPreview.KIND, stack)
                 PreviewDisks.findExisting(
                                 view,
                                 each ->
-                                        ServiceVolumes.matches(/* name= */ volume, /* volume= */ each)
+                                        ServiceVolumes.matches(
+                                                        /* name= */ volume, /* volume= */ each)
                                                 && !known.hasVolume(each))
                         .ifPresent(found -> {
                             throw forbidden(preview, subject, List.of("the existing " + found));
@@ -338,7 +339,8 @@ view.resource(ProjectPreview.KIND, stack)
         String host = route.host();
         for (Service other : view.services()) {
             String project = other.spec().project();
-            for (Route taken : project.equals(preview.stack()) ? List.<Route>of() : other.spec().routes()) {
+            for (Route taken :
+                    project.equals(preview.stack()) ? List.<Route>of() : other.spec().routes()) {
                 if (taken.host().equals(host)
                         || route.matchesHost(taken.host())
                         || (project.equals(preview.source()) && taken.matchesHost(host))) {

@@ -286,13 +286,15 @@ public final class ServiceOps {
     }
 
     private boolean isCommitted(Service service, long version, boolean releasesClaims) {
-String stack = service.spec().project();
-boolean stored;
-long preview;
-do {
-preview = previewVersion(stack);
-stored = commit.of(store.read(view -> storing(view, service, version, releasesClaims))) instanceof TxResult.Committed;
-} while (!stored && preview != previewVersion(stack));
+        String stack = service.spec().project();
+        boolean stored;
+        long preview;
+        do {
+            preview = previewVersion(stack);
+            stored =
+                    commit.of(store.read(view -> storing(view, service, version, releasesClaims)))
+                            instanceof TxResult.Committed;
+        } while (!stored && preview != previewVersion(stack));
         if (!stored) {
             store.read(view -> {
                 checkReferences(view, service.id(), service.spec());
@@ -303,10 +305,10 @@ stored = commit.of(store.read(view -> storing(view, service, version, releasesCl
     }
 
     private long previewVersion(String stack) {
-return store.read(view -> new PreviewChecks(view).version(stack));
-}
+        return store.read(view -> new PreviewChecks(view).version(stack));
+    }
 
-private Service fitting(View view, Service service) {
+    private Service fitting(View view, Service service) {
         capacity.check(view, service.spec());
         return service;
     }
@@ -330,8 +332,7 @@ private Service fitting(View view, Service service) {
     }
 
     /// The transaction that stores the service unless something that it refers to was removed since it was checked.
-    private Action[] storing(
-            View view, Service service, long version, boolean releasesClaims) {
+    private Action[] storing(View view, Service service, long version, boolean releasesClaims) {
         var actions = new ArrayList<Action>();
         actions.add(new Action.PutService(service, version));
         List<String> files = FileReferences.ids(service.spec());
@@ -343,7 +344,7 @@ private Service fitting(View view, Service service) {
             actions.add(new Action.RequireNetworks(networks));
         }
         actions.addAll(new PreviewChecks(view).admit(service, clock.instant()));
-actions.addAll(PortUses.record(view, service));
+        actions.addAll(PortUses.record(view, service));
         actions.addAll(new ValueHistories(view).noting(service));
         actions.addAll(ServiceClaims.created(view, service));
         List<Action.RemoveClaim> released =
@@ -355,20 +356,23 @@ actions.addAll(PortUses.record(view, service));
 
     /// Removes a service; its tasks stop soon after.
     public void remove(ServiceId id) {
-Service service = store.read(view -> view.service(id)).orElseThrow(() -> SwarmTexts.serviceNotFound(id.value()));
-String stack = service.spec().project();
-long preview;
-do {
-preview = previewVersion(stack);
-} while (commit.of(store.read(view -> removing(view, service))) instanceof TxResult.Conflict && preview != previewVersion(stack));
-}
+        Service service =
+                store.read(view -> view.service(id))
+                        .orElseThrow(() -> SwarmTexts.serviceNotFound(id.value()));
+        String stack = service.spec().project();
+        long preview;
+        do {
+            preview = previewVersion(stack);
+        } while (commit.of(store.read(view -> removing(view, service))) instanceof TxResult.Conflict
+                && preview != previewVersion(stack));
+    }
 
-private Action[] removing(View view, Service service) {
-var actions = new ArrayList<Action>(List.of(new Action.RemoveService(service.id())));
-actions.addAll(RepositoryRequests.removedWith(view, service.id()));
-actions.addAll(new PreviewChecks(view).removing(service, clock.instant()));
-return actions.toArray(Action[]::new);
-}
+    private Action[] removing(View view, Service service) {
+        var actions = new ArrayList<Action>(List.of(new Action.RemoveService(service.id())));
+        actions.addAll(RepositoryRequests.removedWith(view, service.id()));
+        actions.addAll(new PreviewChecks(view).removing(service, clock.instant()));
+        return actions.toArray(Action[]::new);
+    }
 
     /// Deletes the records of tasks that are stopping, without waiting for them to end.
     public void deleteTasks(List<Long> numbers) {

@@ -83,7 +83,7 @@ public final class StoredSecretOps {
                                 .withSecret(id, key.seal(content, id, random)),
                         stored.map(each -> each.meta().version()).orElse(0L)));
         actions.addAll(new ValueHistories(view).noting(secret, value, key));
-actions.addAll(new PreviewChecks(view).admitStoredSecret(project, name));
+        actions.addAll(new PreviewChecks(view).admitStoredSecret(project, name));
         return actions;
     }
 

@@ -44,7 +44,7 @@ public enum ControlProblem implements ProblemCode {
             "control.route-taken",
             "Choose a different host name or path, or remove the route from the other service"),
     PREVIEW_RULE("control.preview-rule", "Choose another name, or leave out what the error names"),
-NO_CLUSTER("control.no-cluster", "Create a cluster first: belt docker swarm init"),
+    NO_CLUSTER("control.no-cluster", "Create a cluster first: belt docker swarm init"),
     BAD_CONSTRAINT(
             "control.bad-constraint",
             "Write each constraint as KEY==VALUE or KEY!=VALUE, such as node.labels.zone==a"),

@@ -1,42 +1,43 @@
 package belt.control.project;
 
-import belt.model.state.Maintenance;
-
-import belt.model.state.ProjectPreview;
-
-import belt.model.state.CompletedAdoption;
-import belt.model.project.Confinement;
-import belt.model.deploy.DeploymentState;
-import java.util.Map;
-import belt.model.state.OpenAdoption;
-import java.util.Optional;
-import java.util.function.Predicate;
 import belt.control.volume.PreviewDisks;
-import belt.model.state.PreviewRequest;
-import belt.model.ServiceVolumes;
 import belt.core.StackLabel;
-import belt.model.state.StackReleases;
-import belt.model.state.StoredSecret;
-import java.util.stream.Stream;
-import belt.model.VolumeClaim;
-import belt.model.backup.VolumeHandover;
-
-import belt.control.secret.StoredSecrets;
 import belt.model.Network;
 import belt.model.Service;
+import belt.model.ServiceVolumes;
+import belt.model.VolumeClaim;
+import belt.model.backup.VolumeHandover;
+import belt.model.deploy.DeploymentState;
+import belt.model.project.Confinement;
+import belt.model.state.CompletedAdoption;
+import belt.model.state.Maintenance;
+import belt.model.state.OpenAdoption;
+import belt.model.state.PreviewRequest;
+import belt.model.state.ProjectPreview;
+import belt.model.state.StackReleases;
+import belt.model.state.StoredSecret;
 import belt.store.View;
-import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /// Tells whether a cluster has room for a preview, and whether its name is free: its removal takes everything under that name.
 record PreviewName(View view, PreviewRequest request) {
     Optional<String> findObstacle() {
-long others = view.previews().stream().filter(each -> !each.isEnding() && !each.stack().equals(request.stack())).count();
-return others < ProjectPreview.MAX_PREVIEWS ? findUse()
- : Optional.of("the cluster already has %d previews, which is the limit; remove one with belt stack rm NAME".formatted(others));
-}
+        long others =
+                view.previews().stream()
+                        .filter(each -> !each.isEnding() && !each.stack().equals(request.stack()))
+                        .count();
+        return others < ProjectPreview.MAX_PREVIEWS
+                ? findUse()
+                : Optional.of(
+                        "the cluster already has %d previews, which is the limit; remove one with belt stack rm NAME"
+                                .formatted(others));
+    }
 
-private Optional<String> findUse() {
-String stack = request.stack();
+    private Optional<String> findUse() {
+        String stack = request.stack();
         Predicate<String> reserved = Confinement.of(request)::reserves;
         Stream<Stream<String>> uses =
                 Stream.of(
@@ -66,8 +67,10 @@ String stack = request.stack();
                         view.resources(StoredSecret.KIND).stream()
                                 .filter(each -> each.name().startsWith(StoredSecret.prefix(stack)))
                                 .map(each -> "the stored secret " + each.name()),
-                        view.resource(StackReleases.KIND, stack).stream().map(_ -> "the releases of a removed project"),
-view.find(Maintenance.KIND, stack).filter(Maintenance::isOn).stream().map(_ -> "a maintenance page"),
+                        view.resource(StackReleases.KIND, stack).stream()
+                                .map(_ -> "the releases of a removed project"),
+                        view.find(Maintenance.KIND, stack).filter(Maintenance::isOn).stream()
+                                .map(_ -> "a maintenance page"),
                         Stream.of(OpenAdoption.KIND, CompletedAdoption.KIND)
                                 .flatMap(kind -> view.resource(kind, stack).stream())
                                 .map(_ -> "an adopted project"),
@@ -75,7 +78,9 @@ view.find(Maintenance.KIND, stack).filter(Maintenance::isOn).stream().map(_ -> "
                                 .map(each -> DeploymentState.operation(each.name())));
         return uses.flatMap(each -> each)
                 .findFirst()
-                .map(use -> "a preview needs an unused name, but %s is used by %s".formatted(stack, use));
+                .map(use ->
+                        "a preview needs an unused name, but %s is used by %s"
+                                .formatted(stack, use));
     }
 
     private boolean isUnder(String name, Map<String, String> labels) {

@@ -1,30 +1,29 @@
 package belt.control.project;
 
-import java.util.ArrayList;
-import belt.core.BeltException;
-import belt.store.ChangeAuthor;
-import java.util.Comparator;
+import belt.control.ops.Commit;
 import belt.control.problem.ControlProblem;
-import java.util.function.Function;
-import java.time.Instant;
-import java.time.InstantSource;
-import java.util.Optional;
+import belt.control.volume.VolumeOrders;
+import belt.core.BeltException;
+import belt.model.Node;
 import belt.model.state.PreviewRequest;
 import belt.model.state.ProjectPreview;
+import belt.model.state.ProjectPreview.State;
+import belt.store.Action;
+import belt.store.ChangeAuthor;
 import belt.store.Proposer;
 import belt.store.Store;
 import belt.store.TxResult;
-import belt.control.volume.VolumeOrders;
-
-import belt.control.ops.Commit;
-import belt.model.Node;
-import belt.model.state.ProjectPreview.State;
-import belt.store.Action;
 import belt.store.View;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
 
-/// Requested changes of previews; only on the leader. {@link ProjectPreviews} does the work. 
+/// Requested changes of previews; only on the leader. {@link ProjectPreviews} does the work.
 public final class PreviewOps {
     private static final int MAX_REMOVED = 100;
 
@@ -43,7 +42,8 @@ public final class PreviewOps {
     /// @throws BeltException.Conflict if the name is in use, or the cluster has too many previews
     /// @throws BeltException.InvalidInput if the source lacks what is asked for
     public void open(PreviewRequest request, ChangeAuthor author) {
-        write(view -> find(view, request.id()).isPresent() ? List.of() : opening(view, request, author));
+        write(view ->
+                find(view, request.id()).isPresent() ? List.of() : opening(view, request, author));
     }
 
     /// @throws BeltException.Conflict if its removal has begun

@@ -1,63 +1,61 @@
 package belt.control.project;
 
-import belt.model.state.Maintenance;
-
-import java.time.Instant;
-import java.util.Objects;
-
-import belt.model.state.AcmeOrder;
-import java.util.ArrayList;
-import java.util.Comparator;
-import belt.model.state.DataSnapshot;
-import belt.model.deploy.DeploymentKind;
-import belt.model.deploy.DeploymentState;
-import belt.model.dns.DnsStatus;
-import belt.model.state.HostCertificate;
-import belt.model.state.ImageTags;
-import java.util.Map;
-import belt.store.NetworkUse;
-import belt.model.NodeId;
-import belt.model.NodeState;
-import java.util.function.Predicate;
 import belt.control.volume.PreviewDisks;
-import belt.model.state.ProjectPreview;
-import belt.model.exposure.RouteComparison;
-import java.util.Set;
 import belt.core.StackLabel;
-import belt.model.state.StackReleases;
-import belt.model.StoredResource;
-import belt.model.state.StoredSecret;
-import java.util.stream.Stream;
-import java.util.TreeSet;
-import belt.model.TypedResource;
-import belt.model.state.ValueHistory;
-import belt.model.VolumeClaim;
-import belt.model.backup.VolumeHandover;
-
 import belt.model.Network;
 import belt.model.Node;
+import belt.model.NodeId;
+import belt.model.NodeState;
 import belt.model.Service;
+import belt.model.StoredResource;
+import belt.model.TypedResource;
+import belt.model.VolumeClaim;
+import belt.model.backup.VolumeHandover;
+import belt.model.deploy.DeploymentKind;
+import belt.model.deploy.DeploymentState;
 import belt.model.deploy.Failure;
+import belt.model.dns.DnsStatus;
+import belt.model.exposure.RouteComparison;
 import belt.model.route.Route;
+import belt.model.state.AcmeOrder;
+import belt.model.state.DataSnapshot;
+import belt.model.state.HostCertificate;
+import belt.model.state.ImageTags;
+import belt.model.state.Maintenance;
+import belt.model.state.ProjectPreview;
 import belt.model.state.ProjectPreview.Disk;
 import belt.model.state.ProjectPreview.State;
+import belt.model.state.StackReleases;
+import belt.model.state.StoredSecret;
+import belt.model.state.ValueHistory;
 import belt.store.Action;
+import belt.store.NetworkUse;
 import belt.store.View;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /// Decides the next transaction of a preview's removal. Each one expects the preview's version, so none can hit a later owner of its name.
 ///
 /// @param idle how long this leader has seen no change of the preview
 /// @param imagesDropped whether the connected nodes have deleted the images that only the preview used
-record PreviewRemoval(View view, ProjectPreview preview, Instant now, Duration idle, boolean imagesDropped) {
+record PreviewRemoval(
+        View view, ProjectPreview preview, Instant now, Duration idle, boolean imagesDropped) {
     /// How long a client is kept waiting for a node that is up, or for the DNS service.
     private static final Duration PATIENCE = Duration.ofMinutes(2);
 
     /// `docker stack rm` goes on to remove the files and networks, and fails if they are gone.
-private static final Duration CLIENT_TURN = Duration.ofSeconds(2);
+    private static final Duration CLIENT_TURN = Duration.ofSeconds(2);
 
-private static final Duration RETRY = Duration.ofSeconds(15);
+    private static final Duration RETRY = Duration.ofSeconds(15);
     private static final int BATCH = 50;
 
     static List<TypedResource<DeploymentState>> unfinishedDeployments(View view, String stack) {
@@ -97,10 +95,16 @@ private static final Duration RETRY = Duration.ofSeconds(15);
         if (!services.isEmpty()) {
             return with(
                     adding(services.stream().flatMap(each -> PreviewDisks.usedBy(view, each))),
-                    services.stream().<Action>map(each -> new Action.RemoveService(each.id())).toList());
+                    services.stream()
+                            .<Action>map(each -> new Action.RemoveService(each.id()))
+                            .toList());
         }
-        boolean early = Duration.between(Objects.requireNonNull(preview.times().ended()), now).abs().compareTo(CLIENT_TURN) < 0;
-List<Action> objects = early ? List.of() : unusedObjects().limit(BATCH).toList();
+        boolean early =
+                Duration.between(Objects.requireNonNull(preview.times().ended()), now)
+                                .abs()
+                                .compareTo(CLIENT_TURN)
+                        < 0;
+        List<Action> objects = early ? List.of() : unusedObjects().limit(BATCH).toList();
         if (!objects.isEmpty()) {
             return with(preview, objects);
         }
@@ -109,9 +113,9 @@ List<Action> objects = early ? List.of() : unusedObjects().limit(BATCH).toList()
         }
         ProjectPreview ordered = ordering();
         if (!ordered.equals(preview)) {
-return with(ordered, List.of());
-}
-return early ? List.of() : finish();
+            return with(ordered, List.of());
+        }
+        return early ? List.of() : finish();
     }
 
     private Stream<Action> cancelDeployments() {
@@ -132,8 +136,8 @@ return early ? List.of() : finish();
     private Stream<TypedResource<VolumeHandover>> handovers() {
         return view.resources(VolumeHandover.KIND).stream()
                 .map(VolumeHandover.KIND::typed)
-                
-                .filter(each -> each.value().volumes().stream().anyMatch(preview.holdings()::hasVolume));
+                .filter(each ->
+                        each.value().volumes().stream().anyMatch(preview.holdings()::hasVolume));
     }
 
     private Stream<Action> cancelHandovers() {
@@ -144,7 +148,8 @@ return early ? List.of() : finish();
                         new Action.PutResource(
                                 VolumeHandover.KIND.encode(
                                         each.name(),
-                                        each.value().withProblem(VolumeHandover.Cause.CANCELED, "")),
+                                        each.value()
+                                                .withProblem(VolumeHandover.Cause.CANCELED, "")),
                                 each.meta().version()));
     }
 
@@ -181,8 +186,11 @@ return early ? List.of() : finish();
                         Stream.of(StoredSecret.KIND, ValueHistory.KIND)
                                 .flatMap(kind -> view.resources(kind).stream())
                                 .filter(each -> each.name().startsWith(StoredSecret.prefix(stack))),
-                        Stream.of(StackReleases.KIND, Maintenance.KIND).flatMap(kind -> view.resource(kind, stack).stream()),
-view.resources(DataSnapshot.KIND).stream().filter(each -> DataSnapshot.KIND.decode(each).stack().equals(stack)),
+                        Stream.of(StackReleases.KIND, Maintenance.KIND)
+                                .flatMap(kind -> view.resource(kind, stack).stream()),
+                        view.resources(DataSnapshot.KIND).stream()
+                                .filter(each ->
+                                        DataSnapshot.KIND.decode(each).stack().equals(stack)),
                         view.resources(AcmeOrder.KIND).stream()
                                 .filter(each -> hosts.contains(AcmeOrder.KIND.decode(each).host())),
                         certificates().filter(each -> view.usersOf(each.secretId()).isEmpty()));
@@ -283,7 +291,8 @@ view.resources(DataSnapshot.KIND).stream().filter(each -> DataSnapshot.KIND.deco
                         || !records.isEmpty()
                         || disks.stream()
                                 .anyMatch(disk ->
-                                        disk.stage() != Disk.Stage.FAILED && isAvailable(node(disk)));
+                                        disk.stage() != Disk.Stage.FAILED
+                                                && isAvailable(node(disk)));
         if (busy && preview.state() == State.REMOVING && idle.compareTo(PATIENCE) < 0) {
             return List.of();
         }
@@ -304,7 +313,8 @@ view.resources(DataSnapshot.KIND).stream().filter(each -> DataSnapshot.KIND.deco
         return with(
                 next,
                 view.claims().stream()
-                        .filter(claim -> preview.holdings().hasVolume(claim.volume()) || isUnused(claim))
+                        .filter(claim ->
+                                preview.holdings().hasVolume(claim.volume()) || isUnused(claim))
                         .<Action>map(claim ->
                                 new Action.RemoveClaim(claim.volume(), claim.meta().version()))
                         .toList());

@@ -1,44 +1,43 @@
 package belt.control.project;
 
-import belt.core.BeltException;
-import java.util.function.BiFunction;
-import belt.store.ChangeAuthor;
-import java.util.stream.Collectors;
 import belt.control.deploy.DeploymentOps;
+import belt.control.ops.Commit;
+import belt.control.ops.ServiceOps;
+import belt.control.secret.StoredSecrets;
+import belt.control.volume.VolumeOrders;
+import belt.core.BeltException;
+import belt.core.RandomId;
+import belt.core.Secret;
+import belt.model.StoredResource;
 import belt.model.deploy.DeploymentState;
-import java.util.function.Function;
+import belt.model.deploy.Failure;
+import belt.model.state.ProjectPreview;
+import belt.model.state.ProjectPreview.Seed;
+import belt.model.state.ProjectPreview.State;
+import belt.model.state.StoredSecret;
+import belt.store.Action;
+import belt.store.ChangeAuthor;
+import belt.store.Proposer;
+import belt.store.Store;
+import belt.store.TxResult;
+import belt.store.View;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import org.slf4j.LoggerFactory;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Predicate;
-import belt.model.state.ProjectPreview;
-import belt.store.Proposer;
-import belt.core.RandomId;
-import belt.core.Secret;
-import belt.control.ops.ServiceOps;
 import java.util.Set;
 import java.util.SortedMap;
-import belt.store.Store;
-import belt.model.StoredResource;
-import belt.model.state.StoredSecret;
-import java.util.stream.Stream;
 import java.util.TreeMap;
-import belt.store.TxResult;
-import belt.control.volume.VolumeOrders;
-
-import belt.control.ops.Commit;
-import belt.control.secret.StoredSecrets;
-import belt.model.deploy.Failure;
-import belt.model.state.ProjectPreview.Seed;
-import belt.model.state.ProjectPreview.State;
-import belt.store.Action;
-import belt.store.View;
-import java.time.Duration;
-import java.util.List;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// Takes a preview one step further. What it does follows from the store alone, so a new leader continues where the last one stopped.
 ///
@@ -58,7 +57,8 @@ record PreviewRun(
 
     /// @return false if it has to wait
     boolean step(String stack) {
-        ProjectPreview preview = store.read(view -> view.find(ProjectPreview.KIND, stack)).orElse(null);
+        ProjectPreview preview =
+                store.read(view -> view.find(ProjectPreview.KIND, stack)).orElse(null);
         if (preview == null) {
             return false;
         }
@@ -116,12 +116,14 @@ record PreviewRun(
     /// An object or another preview may have been created between the check of the opening and its commit. No object can follow that commit.
     private ProjectPreview begin(View view, ProjectPreview preview) {
         var source = new SourceProject(view, preview.request());
-        Optional<String> obstacle = new PreviewName(view, preview.request()).findObstacle().or(source::findLack);
+        Optional<String> obstacle =
+                new PreviewName(view, preview.request()).findObstacle().or(source::findLack);
         if (obstacle.isPresent()) {
             return failing(preview, new Failure(Failure.Kind.EXISTS, obstacle.get()));
         }
         List<Seed> seeds = source.seeds();
-        List<String> volumes = seeds.stream().filter(seed -> !seed.isEmpty()).map(Seed::volume).toList();
+        List<String> volumes =
+                seeds.stream().filter(seed -> !seed.isEmpty()).map(Seed::volume).toList();
         return preview.in(State.SEEDING)
                 .withSeeds(seeds)
                 .withHoldings(preview.holdings().adding(volumes, List.of(), List.of()))
@@ -180,7 +182,8 @@ record PreviewRun(
 
     private boolean start(ProjectPreview preview, Instant now) {
         DeploymentState deployment =
-                store.read(view -> view.find(DeploymentState.KIND, preview.deployment())).orElse(null);
+                store.read(view -> view.find(DeploymentState.KIND, preview.deployment()))
+                        .orElse(null);
         if (deployment != null) {
             Failure failure = deployment.failure();
             return deployment.hasEnded()
@@ -223,7 +226,8 @@ record PreviewRun(
                                     .toList());
         }
         boolean dropped =
-                store.read(view -> PreviewRemoval.isVacant(view, preview)) && dropImages.test(preview);
+                store.read(view -> PreviewRemoval.isVacant(view, preview))
+                        && dropImages.test(preview);
         return commit(
                 preview,
                 view -> {

@@ -1,31 +1,30 @@
 package belt.control.project;
 
-import belt.core.BeltException;
-import java.util.Comparator;
-import java.util.concurrent.ConcurrentHashMap;
 import belt.control.loop.ControlLoop;
-import java.time.Instant;
-import java.time.InstantSource;
-import org.slf4j.LoggerFactory;
 import belt.control.loop.LoopDriver;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
 import belt.control.loop.Outbox;
-import java.util.function.Predicate;
-import belt.model.state.ProjectPreview;
-import belt.store.Proposer;
 import belt.control.ops.ServiceOps;
-import java.util.Set;
-import belt.store.Store;
+import belt.core.BeltException;
 import belt.model.StoredResource;
-
-import belt.store.View;
+import belt.model.state.ProjectPreview;
 import belt.store.Change;
+import belt.store.Proposer;
+import belt.store.Store;
+import belt.store.View;
 import belt.store.Watch;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// Gives each preview a thread whenever it may be able to continue. The steps block, and so do not run on the loop's own thread.
 public final class ProjectPreviews implements ControlLoop {
@@ -75,7 +74,9 @@ public final class ProjectPreviews implements ControlLoop {
 
     private void read(View view) {
         previews =
-                view.resources(ProjectPreview.KIND).stream().map(ProjectPreview.KIND::decode).toList();
+                view.resources(ProjectPreview.KIND).stream()
+                        .map(ProjectPreview.KIND::decode)
+                        .toList();
         lookedAt.keySet().removeIf(stack -> view.resource(ProjectPreview.KIND, stack).isEmpty());
     }
 
@@ -108,8 +109,8 @@ public final class ProjectPreviews implements ControlLoop {
     }
 
     private void advance(String stack) {
-Duration pause = Duration.ZERO;
-try {
+        Duration pause = Duration.ZERO;
+        try {
             while (run.step(stack) && !Thread.currentThread().isInterrupted()) {
                 LOG.debug("preview {} has advanced", stack);
             }
@@ -117,9 +118,9 @@ try {
             LOG.debug("preview {}: the outcome of a step is unknown: {}", stack, e.getMessage());
         } catch (RuntimeException e) {
             LOG.error("preview {} has an internal error", stack, e);
-pause = IDLE_INTERVAL;
-} finally {
-lookedAt.put(stack, run.clock().instant().plus(pause));
+            pause = IDLE_INTERVAL;
+        } finally {
+            lookedAt.put(stack, run.clock().instant().plus(pause));
             busy.remove(stack);
             outbox.wake();
         }

@@ -1,37 +1,36 @@
 package belt.control.project;
 
-import belt.store.ChangeAuthor;
-import java.util.stream.Collectors;
-import java.util.Comparator;
-import java.util.HashSet;
-import belt.model.placement.HostGroup;
-import belt.model.placement.HostGroups;
-import java.time.Instant;
-import java.util.Map;
+import belt.control.recovery.LatestSnapshots;
+import belt.control.scheduler.PlacementReport;
+import belt.model.Node;
 import belt.model.NodeId;
 import belt.model.NodeState;
-import java.util.Optional;
-import belt.control.scheduler.PlacementReport;
-import java.util.function.Predicate;
-import belt.model.state.ProjectPreview;
+import belt.model.Role;
+import belt.model.Service;
 import belt.model.ServiceVolumes;
-import java.util.Set;
-import java.util.stream.Stream;
-import java.util.TreeMap;
-import java.util.function.UnaryOperator;
 import belt.model.VolumeClaim;
 import belt.model.backup.VolumeHandover;
 import belt.model.backup.VolumeSnapshot;
-
-import belt.control.recovery.LatestSnapshots;
-import belt.model.Node;
-import belt.model.Role;
-import belt.model.Service;
 import belt.model.deploy.Failure;
+import belt.model.placement.HostGroup;
+import belt.model.placement.HostGroups;
+import belt.model.state.ProjectPreview;
 import belt.model.state.ProjectPreview.Seed;
 import belt.store.Action;
+import belt.store.ChangeAuthor;
 import belt.store.View;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Decides the next transaction that fills a preview's volumes. Those that share a node in the source share one in the preview, and one handover.
 record Seeding(View view, ProjectPreview preview, Instant now) {
@@ -47,7 +46,8 @@ record Seeding(View view, ProjectPreview preview, Instant now) {
                                 Collectors.groupingBy(
                                         seed ->
                                                 seed.handover().isEmpty()
-                                                        ? String.valueOf(findHome(seed).orElse(null))
+                                                        ? String.valueOf(
+                                                                findHome(seed).orElse(null))
                                                         : seed.handover(),
                                         TreeMap::new,
                                         Collectors.toList()));
@@ -114,11 +114,14 @@ record Seeding(View view, ProjectPreview preview, Instant now) {
         ProjectPreview next =
                 replacing(
                         group,
-                        seed -> seed.from(latest.find(seed.source()).orElseThrow()).trying(id, node));
+                        seed ->
+                                seed.from(latest.find(seed.source()).orElseThrow())
+                                        .trying(id, node));
         var author = new ChangeAuthor(preview.origin().who(), preview.origin().command());
         return List.of(
                 latest.copy(id, targets, preview.stack(), node, author),
-                PreviewOps.put(view, next.withHoldings(next.holdings().addingNodes(Stream.of(node)))));
+                PreviewOps.put(
+                        view, next.withHoldings(next.holdings().addingNodes(Stream.of(node)))));
     }
 
     /// The source's own node comes last, so that the preview does not compete for its disk. It is certain to reach the repository.

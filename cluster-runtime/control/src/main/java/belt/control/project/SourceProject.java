@@ -1,47 +1,44 @@
 package belt.control.project;
 
-import java.util.ArrayList;
+import belt.control.recovery.LatestSnapshots;
 import belt.core.ClaimLabel;
-import java.util.Collection;
-import java.util.stream.Collectors;
-import java.util.Comparator;
-import belt.model.project.Confinement;
 import belt.model.ContainerSpec;
-import java.util.HashMap;
-import java.util.LinkedHashMap;
 import belt.model.LocalVolume;
-import java.util.stream.LongStream;
-import java.util.Map;
 import belt.model.Mount;
 import belt.model.NetworkAttachmentConfig;
-import java.util.Optional;
-import java.util.OptionalLong;
-import java.nio.file.Path;
-import java.util.regex.Pattern;
-import belt.model.state.PreviewRequest;
 import belt.model.ProjectMount;
 import belt.model.RestartCondition;
+import belt.model.Service;
 import belt.model.ServiceName;
 import belt.model.ServiceSpec;
 import belt.model.ServiceVolumes;
-import java.util.Set;
 import belt.model.StoredFile;
-import java.util.stream.Stream;
+import belt.model.Task;
 import belt.model.TaskSpec;
-import java.util.TreeMap;
-import java.util.function.UnaryOperator;
 import belt.model.VolumeClaim;
 import belt.model.backup.VolumeSnapshot;
-
-import belt.control.recovery.LatestSnapshots;
-import belt.model.Network;
-import belt.model.Service;
-import belt.model.Task;
 import belt.model.project.Confined;
-import belt.model.route.Route;
+import belt.model.project.Confinement;
+import belt.model.state.PreviewRequest;
 import belt.model.state.ProjectPreview.Seed;
 import belt.store.View;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /// The project that a preview is made from, and the counterparts of its objects. Valid only while the view may be read.
 final class SourceProject {
@@ -83,7 +80,8 @@ final class SourceProject {
             return Optional.of(source + " is a preview, so it cannot be the source of another one");
         }
         if (request.release() && running().isEmpty()) {
-            return Optional.of("project " + source + " has no running service to start in a preview");
+            return Optional.of(
+                    "project " + source + " has no running service to start in a preview");
         }
         List<Seed> seeds = seeds();
         if (request.data() && seeds.stream().allMatch(Seed::isEmpty)) {
@@ -112,7 +110,7 @@ final class SourceProject {
     private boolean hasCompleted(Service service) {
         Collection<Task> tasks = view.tasksOf(service.id());
         return service.spec().task().restart().conditionOrDefault() != RestartCondition.ANY
- && tasks.stream().allMatch(task -> task.state().terminal());
+                && tasks.stream().allMatch(task -> task.state().terminal());
     }
 
     /// The secrets with the passwords and credentials of all backups.
@@ -135,7 +133,8 @@ final class SourceProject {
         var seeds = new ArrayList<Seed>();
         for (VolumeClaim claim : view.claims()) {
             String volume = claim.volume();
-            if (services.stream().noneMatch(each -> new ServiceVolumes(each.spec()).needs(volume))) {
+            if (services.stream()
+                    .noneMatch(each -> new ServiceVolumes(each.spec()).needs(volume))) {
                 continue;
             }
             Optional<VolumeSnapshot> snapshot = latest.find(volume);
@@ -157,7 +156,8 @@ final class SourceProject {
             Optional<String> obstacle = latest.findObstacle(targets);
             targets.forEach((volume, target) -> {
                 Seed seed = Seed.empty(target, volume, obstacle.orElse(""));
-                seeds.add(obstacle.isPresent() ? seed : seed.from(latest.find(volume).orElseThrow()));
+                seeds.add(
+                        obstacle.isPresent() ? seed : seed.from(latest.find(volume).orElseThrow()));
             });
         }
         seeds.sort(Comparator.comparing(Seed::volume));
@@ -178,9 +178,11 @@ final class SourceProject {
                 OptionalLong slot = findSlot(spec, mount, volume);
                 if (copy != null && slot.isPresent()) {
                     return copy.container().mounts().stream()
-                            .filter(own -> own.isNamedVolume() && own.target().equals(mount.target()))
+                            .filter(own ->
+                                    own.isNamedVolume() && own.target().equals(mount.target()))
                             .findFirst()
-                            .map(own -> ClaimLabel.filled(own.source(), copy.name(), slot.getAsLong()));
+                            .map(own ->
+                                    ClaimLabel.filled(own.source(), copy.name(), slot.getAsLong()));
                 }
             }
         }
@@ -214,8 +216,8 @@ final class SourceProject {
                 each -> each.replace(spec.name() + ANONYMOUS, name + ANONYMOUS);
         Map<String, String> labels = confinement.labeled(spec.labels());
         labels.keySet().removeIf(NOT_COPIED.asMatchPredicate());
-        labels.replaceAll((label, value) ->
-                label.startsWith(ClaimLabel.NAME) ? volume.apply(value) : value);
+        labels.replaceAll(
+                (label, value) -> label.startsWith(ClaimLabel.NAME) ? volume.apply(value) : value);
         if (!name.equals(request.stack() + "_" + key)) {
             labels.put(ServiceName.KEY_LABEL, key);
         }
@@ -239,21 +241,38 @@ final class SourceProject {
                                                         : lender)
                                         .mounts(
                                                 container.mounts().stream()
-                                                        .map(each -> each.withSource(volume.apply(each.source())))
+                                                        .map(each ->
+                                                                each.withSource(
+                                                                        volume.apply(
+                                                                                each.source())))
                                                         .toList())));
     }
 
-private List<NetworkAttachmentConfig> attachments(TaskSpec task, String key) {
-return task.networks().stream().map(each -> new NetworkAttachmentConfig(
- view.network(each.target()).map(network -> confinement.ownName(network.spec().name())).orElse(each.target()),
- aliases(each.aliases(), key), each.driverOptions())).toList();
-}
+    private List<NetworkAttachmentConfig> attachments(TaskSpec task, String key) {
+        return task.networks().stream()
+                .map(each ->
+                        new NetworkAttachmentConfig(
+                                view.network(each.target())
+                                        .map(network -> confinement.ownName(network.spec().name()))
+                                        .orElse(each.target()),
+                                aliases(each.aliases(), key),
+                                each.driverOptions()))
+                .toList();
+    }
 
-/// An application may call its database `shop_db` or `shop-db-1`. In the preview, these names lead to the preview's.
-private List<String> aliases(List<String> given, String key) {
-String container = request.source() + "-" + key + "-1";
-return given.isEmpty() ? given : Stream.concat(
- given.stream().map(alias -> alias.equals(container) ? request.stack() + "-" + key + "-1" : alias),
- Stream.of(ServiceName.of(request.source(), key), container)).distinct().toList();
-}
+    /// An application may call its database `shop_db` or `shop-db-1`. In the preview, these names lead to the preview's.
+    private List<String> aliases(List<String> given, String key) {
+        String container = request.source() + "-" + key + "-1";
+        return given.isEmpty()
+                ? given
+                : Stream.concat(
+                                given.stream()
+                                        .map(alias ->
+                                                alias.equals(container)
+                                                        ? request.stack() + "-" + key + "-1"
+                                                        : alias),
+                                Stream.of(ServiceName.of(request.source(), key), container))
+                        .distinct()
+                        .toList();
+    }
 }

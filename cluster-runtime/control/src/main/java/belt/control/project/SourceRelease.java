@@ -1,38 +1,36 @@
 package belt.control.project;
 
-import java.util.ArrayList;
+import belt.control.secret.StoredSecrets;
 import belt.core.Bytes;
-import belt.model.project.Confinement;
-import belt.model.deploy.DeploymentKind;
-import belt.model.deploy.request.DeploymentRequest;
-import belt.model.deploy.request.DeploymentStep;
-import belt.model.deploy.Expectation;
+import belt.core.RandomId;
+import belt.core.StackLabel;
 import belt.model.FileReference;
 import belt.model.FileSpec;
-import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
-import java.util.Map;
 import belt.model.NetworkSpec;
-import java.util.Objects;
-import belt.model.state.ProjectPreview;
-import belt.core.RandomId;
 import belt.model.SecretReferences;
 import belt.model.ServiceName;
 import belt.model.ServiceSpec;
-import java.util.Set;
-import belt.core.StackLabel;
-import belt.model.state.StackReleases;
-import java.nio.charset.StandardCharsets;
 import belt.model.StoredFile;
-import java.util.TreeMap;
-
-import belt.control.secret.StoredSecrets;
-import belt.model.Network;
+import belt.model.deploy.DeploymentKind;
+import belt.model.deploy.Expectation;
 import belt.model.deploy.Expectation.Goal;
+import belt.model.deploy.request.DeploymentRequest;
+import belt.model.deploy.request.DeploymentStep;
 import belt.model.project.Confined;
+import belt.model.project.Confinement;
+import belt.model.state.ProjectPreview;
 import belt.model.state.Release;
+import belt.model.state.StackReleases;
 import belt.store.View;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
 
 /// The deployment that starts the source's current release in a closed preview. Valid only while the view may be read.
 final class SourceRelease {
@@ -84,9 +82,12 @@ final class SourceRelease {
                 original.name(),
                 spec.changeContainer(container ->
                         container
-                                .secrets(spec.container().secrets().stream().map(this::own).toList())
+                                .secrets(
+                                        spec.container().secrets().stream().map(this::own).toList())
                                 .configs(
-                                        spec.container().configs().stream().map(this::own).toList())));
+                                        spec.container().configs().stream()
+                                                .map(this::own)
+                                                .toList())));
     }
 
     /// An external file is shared, unless it opens a backup.
@@ -103,7 +104,8 @@ final class SourceRelease {
         if (backupSecrets.contains(file)) {
             labels.remove(SecretReferences.LABEL);
             content = Bytes.of(RandomId.next().getBytes(StandardCharsets.US_ASCII));
-            notes.add("%s has a random value, because a backup uses %s".formatted(name, file.name()));
+            notes.add(
+                    "%s has a random value, because a backup uses %s".formatted(name, file.name()));
         }
         files.put(file.id(), new FileSpec(file.kind(), name, labels, file.template(), content));
         return new FileReference(
@@ -116,13 +118,13 @@ final class SourceRelease {
     }
 
     /// @param notes what the services lack, a sentence each
-record Plan(DeploymentRequest request, List<String> notes) {}
+    record Plan(DeploymentRequest request, List<String> notes) {}
 
-Plan plan() {
-return new Plan(request(), List.copyOf(notes));
-}
+    Plan plan() {
+        return new Plan(request(), List.copyOf(notes));
+    }
 
-private DeploymentRequest request() {
+    private DeploymentRequest request() {
         var steps = new ArrayList<DeploymentStep>();
         networks.values().forEach(each -> steps.add(new DeploymentStep.CreateNetwork(each)));
         files.values().forEach(each -> steps.add(new DeploymentStep.CreateFile(each)));

@@ -53,11 +53,11 @@ public record StoredSecrets(View view, String project) {
     }
 
     /// The content of a secret or config with its references in place.
-public static Bytes unresolved(View view, StoredFile file) {
-return key(view).open(file.sealed(), file.id());
-}
+    public static Bytes unresolved(View view, StoredFile file) {
+        return key(view).open(file.sealed(), file.id());
+    }
 
-static DataKey key(View view) {
+    static DataKey key(View view) {
         return DataKey.of(Objects.requireNonNull(view.cluster()).dataKey());
     }
 

@@ -1,29 +1,27 @@
 package belt.control.volume;
 
-import java.util.ArrayList;
-import java.util.stream.Collectors;
 import belt.model.DiskOrder;
-import java.util.HashMap;
 import belt.model.LocalVolume;
+import belt.model.Node;
 import belt.model.NodeId;
 import belt.model.NodeVolumes;
-import org.jspecify.annotations.Nullable;
-import java.util.Optional;
-import java.util.function.Predicate;
-import belt.model.state.ProjectPreview;
-import belt.model.ServiceVolumes;
-import java.util.Set;
-import belt.model.StoredResource;
-import java.util.stream.Stream;
-import belt.model.VolumeIdentity;
-
-import belt.model.Node;
 import belt.model.Service;
-import belt.model.Task;
+import belt.model.ServiceVolumes;
+import belt.model.StoredResource;
+import belt.model.VolumeIdentity;
+import belt.model.state.ProjectPreview;
 import belt.model.state.ProjectPreview.Disk;
 import belt.store.Action;
 import belt.store.View;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// Where the volumes of previews are, and the orders that delete them. The orders follow from the preview, which stores one result for each node.
 public final class PreviewDisks {
@@ -74,7 +72,9 @@ public final class PreviewDisks {
     }
 
     static Stream<DiskOrder> open(View view, NodeId node) {
-        return view.resources(ProjectPreview.KIND).stream().map(ProjectPreview.KIND::decode).flatMap(preview -> orders(view, preview, node).stream());
+        return view.resources(ProjectPreview.KIND).stream()
+                .map(ProjectPreview.KIND::decode)
+                .flatMap(preview -> orders(view, preview, node).stream());
     }
 
     /// After a restore of the cluster, a name may have passed to another project since the backup. Only the claims' data sets are then
@@ -112,9 +112,9 @@ public final class PreviewDisks {
     /// A node repeats its results while its orders are open, so one of its reports has them all.
     static List<Action> storing(View view, NodeId node, List<DiskOrder.Result> results) {
         if (results.isEmpty()) {
-return List.of();
-}
-var errors = new HashMap<String, String>();
+            return List.of();
+        }
+        var errors = new HashMap<String, String>();
         results.forEach(result -> errors.put(result.order(), result.error()));
         var actions = new ArrayList<Action>();
         for (StoredResource stored : view.resources(ProjectPreview.KIND)) {

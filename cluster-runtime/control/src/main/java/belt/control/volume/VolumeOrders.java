@@ -1,12 +1,5 @@
 package belt.control.volume;
 
-import belt.model.state.ProjectPreview;
-
-import belt.model.deploy.PendingSnapshot;
-import belt.model.ResourceType;
-import java.util.stream.Stream;
-import java.util.function.UnaryOperator;
-
 import belt.model.ClusterRestore;
 import belt.model.DiskOrder;
 import belt.model.NodeId;
@@ -14,6 +7,7 @@ import belt.model.ResourceType;
 import belt.model.StoredResource;
 import belt.model.backup.VolumeHandover;
 import belt.model.deploy.PendingSnapshot;
+import belt.model.state.ProjectPreview;
 import belt.store.Action;
 import belt.store.View;
 import java.util.List;
@@ -37,10 +31,10 @@ public final class VolumeOrders {
     }
 
     /// The nodes that have to report after a resource was written.
-public static Set<NodeId> awaitedBy(StoredResource resource) {
-if (resource.kind().equals(ProjectPreview.KIND.name())) {
-return PreviewDisks.awaitedBy(ProjectPreview.KIND.decode(resource));
-}
+    public static Set<NodeId> awaitedBy(StoredResource resource) {
+        if (resource.kind().equals(ProjectPreview.KIND.name())) {
+            return PreviewDisks.awaitedBy(ProjectPreview.KIND.decode(resource));
+        }
         List<DiskOrder> orders = List.of();
         if (resource.kind().equals(VolumeHandover.KIND.name())) {
             orders = VolumeHandover.KIND.decode(resource).openOrders();

@@ -54,8 +54,8 @@ public final class VolumeReports {
     private static List<Action> changes(View view, NodeId node, VolumeMessage.VolumeReport report) {
         NodeVolumes held = report.volumes();
         var actions = new ArrayList<>(VolumeOrders.storing(view, node, report.results()));
-actions.addAll(SnapshotCopies.afterReport(view, node, held));
-actions.addAll(PreviewDisks.storing(view, node, report.results()));
+        actions.addAll(SnapshotCopies.afterReport(view, node, held));
+        actions.addAll(PreviewDisks.storing(view, node, report.results()));
         if (!view.find(NodeVolumes.KIND, node.value()).equals(Optional.of(held))) {
             actions.add(
                     new Action.PutResource(
@@ -137,7 +137,13 @@ actions.addAll(PreviewDisks.storing(view, node, report.results()));
             }
         }
         return new VolumeMessage.VolumeClaims(
-                report.number(), stored, claims, conflicts, Stream.concat(VolumeOrders.open(view, node).stream(), PreviewDisks.open(view, node)).toList(), SnapshotCopies.wantedOn(view, node));
+                report.number(),
+                stored,
+                claims,
+                conflicts,
+                Stream.concat(VolumeOrders.open(view, node).stream(), PreviewDisks.open(view, node))
+                        .toList(),
+                SnapshotCopies.wantedOn(view, node));
     }
 
     /// The nodes that have to report again after a change of a claim. A hold concerns none.

@@ -1,14 +1,13 @@
 package belt.control.dns;
 
-import belt.control.project.PreviewCluster;
-import belt.model.state.ProjectPreview;
-import belt.model.ServiceId;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import belt.control.project.PreviewCluster;
 import belt.model.Availability;
 import belt.model.Node;
+import belt.model.ServiceId;
+import belt.model.state.ProjectPreview;
 import belt.store.Action;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -72,20 +71,25 @@ class CloudflareTest extends DnsKeeperContract {
     }
 
     @Test
-void theRecordsOfAPreviewGoAsSoonAsItHasEnded() throws IOException {
-dns.route("other.shop.test");
-ServiceId web = dns.route(HOST);
-Instant now = dns.cluster.clock.instant();
-ProjectPreview preview = PreviewCluster.ready("pr", now).ending(now);
-dns.world.put(ProjectPreview.KIND, "pr", preview.withHoldings(preview.holdings().adding(List.of(), List.of(HOST, "other.shop.test"), List.of())));
-dns.world.services.remove(web);
-dns.pass();
-assertPublished(HOST);
-assertPublished("other.shop.test", 1, 2);
-}
+    void theRecordsOfAPreviewGoAsSoonAsItHasEnded() throws IOException {
+        dns.route("other.shop.test");
+        ServiceId web = dns.route(HOST);
+        Instant now = dns.cluster.clock.instant();
+        ProjectPreview preview = PreviewCluster.ready("pr", now).ending(now);
+        dns.world.put(
+                ProjectPreview.KIND,
+                "pr",
+                preview.withHoldings(
+                        preview.holdings()
+                                .adding(List.of(), List.of(HOST, "other.shop.test"), List.of())));
+        dns.world.services.remove(web);
+        dns.pass();
+        assertPublished(HOST);
+        assertPublished("other.shop.test", 1, 2);
+    }
 
-@Test
-void backsOffWhileRateLimited() throws IOException {
+    @Test
+    void backsOffWhileRateLimited() throws IOException {
         api().rateLimited = true;
         dns.route(
                 IntStream.range(0, 30)

@@ -1,13 +1,11 @@
 package belt.control.health;
 
-import belt.control.project.PreviewCluster;
-import belt.model.state.ProjectPreview;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import belt.control.Specs;
 import belt.control.SteppedCluster;
 import belt.control.ops.ResourceOps;
+import belt.control.project.PreviewCluster;
 import belt.core.StackLabel;
 import belt.model.Cluster;
 import belt.model.OperatorCertificate;
@@ -37,6 +35,7 @@ import belt.model.state.GroupPolicy;
 import belt.model.state.GroupStatus;
 import belt.model.state.HostCertificate;
 import belt.model.state.Maintenance;
+import belt.model.state.ProjectPreview;
 import belt.store.Action;
 import java.time.Duration;
 import java.time.Instant;
@@ -131,15 +130,17 @@ class HealthMonitorTest {
     }
 
     @Test
-void aBrokenPreviewCallsNobody() {
-world.put(ProjectPreview.KIND, "pr", PreviewCluster.ready("pr", cluster.clock.instant()));
-cluster.create(on("nowhere", Specs.replicated("pr_web", 1)).withLabel("belt.route.1.host", "pr.test"));
-cluster.create(on("nowhere", Specs.replicated("prod_web", 1)));
-world.expect(900, "started service-below-replicas prod_web");
-}
+    void aBrokenPreviewCallsNobody() {
+        world.put(ProjectPreview.KIND, "pr", PreviewCluster.ready("pr", cluster.clock.instant()));
+        cluster.create(
+                on("nowhere", Specs.replicated("pr_web", 1))
+                        .withLabel("belt.route.1.host", "pr.test"));
+        cluster.create(on("nowhere", Specs.replicated("prod_web", 1)));
+        world.expect(900, "started service-below-replicas prod_web");
+    }
 
-@Test
-void aNodeThatStaysDownIsReportedWithItsServiceInOneMessage() {
+    @Test
+    void aNodeThatStaysDownIsReportedWithItsServiceInOneMessage() {
         cluster.create(on("w1", Specs.replicated("db", 1)));
         cluster.create(Specs.global("agent"));
         world.pass(5);

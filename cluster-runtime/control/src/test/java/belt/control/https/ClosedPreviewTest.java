@@ -1,16 +1,15 @@
 package belt.control.https;
 
-import belt.model.project.Confinement;
-import belt.model.FileKind;
-import belt.model.NetworkSpec;
-import java.util.Objects;
-import belt.model.state.ProjectPreview;
-import belt.core.StackLabel;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import belt.control.project.PreviewCluster;
+import belt.core.StackLabel;
+import belt.model.FileKind;
 import belt.model.Network;
+import belt.model.NetworkSpec;
+import belt.model.project.Confinement;
+import belt.model.state.ProjectPreview;
+import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
 class ClosedPreviewTest {
@@ -28,7 +27,11 @@ class ClosedPreviewTest {
         world.file(FileKind.SECRET, "staff", "ada:$6$salt$" + "a".repeat(86));
         world.services.create(RoutedCluster.routed("web", "front", "route.1.host=shop.test"));
         world.services.create(
-                RoutedCluster.routed("pr_web", "pr_default", "route.1.host=pr.shop.test", "route.1.basic_auth=staff")
+                RoutedCluster.routed(
+                                "pr_web",
+                                "pr_default",
+                                "route.1.host=pr.shop.test",
+                                "route.1.basic_auth=staff")
                         .withLabel(StackLabel.NAME, "pr"));
         world.keepProxy();
 

@@ -1,11 +1,5 @@
 package belt.control.image;
 
-import belt.model.image.ClusterImage;
-import java.util.function.Function;
-import java.time.Instant;
-import belt.control.project.PreviewCluster;
-import belt.model.state.ProjectPreview;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import belt.api.ImageMessage;
@@ -13,6 +7,7 @@ import belt.api.Message;
 import belt.control.Specs;
 import belt.control.SteppedCluster;
 import belt.control.dispatcher.NodeLink;
+import belt.control.project.PreviewCluster;
 import belt.control.slot.ImagePreparer;
 import belt.core.Secret;
 import belt.model.Availability;
@@ -24,17 +19,21 @@ import belt.model.NodeSpec;
 import belt.model.Role;
 import belt.model.ServiceId;
 import belt.model.ServiceSpec;
+import belt.model.image.ClusterImage;
+import belt.model.state.ProjectPreview;
 import belt.model.state.Release;
 import belt.model.state.StackReleases;
 import belt.store.Action;
 import belt.store.View;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -163,32 +162,46 @@ class ImageRoutingTest {
     }
 
     @Test
-void aPreviewTakesOnlyTheBuildsAlongThatNothingElseHas() {
-String tag = ":" + "a".repeat(ClusterImage.BUILD_TAG_DIGITS);
-String old = "sha256:" + "4".repeat(64);
-ImageSummary earlier = image(old, "old_web" + tag);
-cluster.clock.advance(Duration.ofMinutes(1));
-ProjectPreview ready = PreviewCluster.ready("pr", cluster.clock.instant());
-ImageSummary shared = image(TWO, "pr_api" + tag, "shop_api" + tag);
-ImageSummary pushed = image(THREE, "pr_db:1");
-Member manager = manager().has(image(ONE, "pr_web" + tag), shared, pushed, earlier);
-Member worker = worker().has(image(ONE), image(TWO));
-Instant ended = cluster.clock.instant();
-ProjectPreview preview = ready.withHoldings(ready.holdings().adding(List.of(), List.of(), List.of("belt.internal/old_web" + tag + "@" + old))).ending(ended);
+    void aPreviewTakesOnlyTheBuildsAlongThatNothingElseHas() {
+        String tag = ":" + "a".repeat(ClusterImage.BUILD_TAG_DIGITS);
+        String old = "sha256:" + "4".repeat(64);
+        ImageSummary earlier = image(old, "old_web" + tag);
+        cluster.clock.advance(Duration.ofMinutes(1));
+        ProjectPreview ready = PreviewCluster.ready("pr", cluster.clock.instant());
+        ImageSummary shared = image(TWO, "pr_api" + tag, "shop_api" + tag);
+        ImageSummary pushed = image(THREE, "pr_db:1");
+        Member manager = manager().has(image(ONE, "pr_web" + tag), shared, pushed, earlier);
+        Member worker = worker().has(image(ONE), image(TWO));
+        Instant ended = cluster.clock.instant();
+        ProjectPreview preview =
+                ready.withHoldings(
+                                ready.holdings()
+                                        .adding(
+                                                List.of(),
+                                                List.of(),
+                                                List.of("belt.internal/old_web" + tag + "@" + old)))
+                        .ending(ended);
 
-assertThat(cluster.store.<Boolean>read(view -> routing.drop(view, preview))).isFalse();
-Function<Message, String> summary = message -> message instanceof ImageMessage.DropImage drop ? drop.digest() + drop.names() + drop.addedBefore() : "";
-assertThat(manager.got).map(summary).containsExactlyInAnyOrder(
- ONE + List.of("belt.internal/pr_web" + tag) + ended, TWO + List.of("belt.internal/pr_api" + tag) + "null");
-assertThat(worker.got).map(summary).containsExactly(ONE + "[]" + ended);
+        assertThat(cluster.store.<Boolean>read(view -> routing.drop(view, preview))).isFalse();
+        Function<Message, String> summary =
+                message ->
+                        message instanceof ImageMessage.DropImage drop
+                                ? drop.digest() + drop.names() + drop.addedBefore()
+                                : "";
+        assertThat(manager.got)
+                .map(summary)
+                .containsExactlyInAnyOrder(
+                        ONE + List.of("belt.internal/pr_web" + tag) + ended,
+                        TWO + List.of("belt.internal/pr_api" + tag) + "null");
+        assertThat(worker.got).map(summary).containsExactly(ONE + "[]" + ended);
 
-manager.has(image(TWO, "shop_api" + tag), pushed, earlier);
-worker.has(image(TWO));
-assertThat(cluster.store.<Boolean>read(view -> routing.drop(view, preview))).isTrue();
-}
+        manager.has(image(TWO, "shop_api" + tag), pushed, earlier);
+        worker.has(image(TWO));
+        assertThat(cluster.store.<Boolean>read(view -> routing.drop(view, preview))).isTrue();
+    }
 
-@Test
-void oneNodePullsARegistryImageAndTheOthersWaitForItsCopy() {
+    @Test
+    void oneNodePullsARegistryImageAndTheOthersWaitForItsCopy() {
         Member first = worker();
         List<Member> others = Stream.generate(this::worker).limit(20).toList();
         assertThat(first.findCopy().share()).isTrue();

@@ -1,92 +1,91 @@
 package belt.control.project;
 
-import belt.model.deploy.AdoptionOrder;
-import java.util.ArrayList;
-import belt.model.Availability;
-import belt.core.BeltException;
-import java.util.function.BooleanSupplier;
-import belt.core.Bytes;
-import belt.store.ChangeAuthor;
-import belt.pki.ClusterCa;
-import belt.model.image.ClusterImage;
-import java.util.concurrent.CompletableFuture;
-import belt.model.project.Confinement;
-import belt.model.deploy.DeploymentState;
-import belt.model.DiskOrder;
-import belt.model.FileKind;
-import belt.control.ops.FileOps;
-import belt.model.FileReference;
-import belt.model.FileSpec;
-import java.util.function.Function;
-import java.util.HashMap;
-import java.util.HashSet;
-import java.time.Instant;
-import belt.model.LocalVolume;
-import belt.control.loop.LoopDriver;
-import belt.model.ManagerPeer;
-import java.util.Map;
-import belt.model.NetworkAttachmentConfig;
-import belt.control.ops.NetworkOps;
-import belt.model.NetworkSpec;
-import belt.model.NodeId;
-import belt.control.deploy.NodeSessions;
-import belt.model.NodeVolumes;
-import java.util.Objects;
-import java.util.Optional;
-import belt.control.allocator.PortAllocator;
-import belt.model.PortConfig;
-import belt.model.state.PreviewRequest;
-import belt.model.state.ProjectPreview;
-import belt.store.Proposer;
-import belt.model.Protocol;
-import belt.model.PublishMode;
-import belt.core.RandomId;
-import belt.model.setting.RecoveryPolicy;
-import belt.model.RelayedQuery;
-import belt.model.backup.RepositoryRequest;
-import belt.model.ResourceType;
-import belt.model.state.ResourceTypes;
-import belt.model.SecretReferences;
-import belt.model.ServiceMode;
-import belt.control.ops.ServiceOps;
-import belt.model.ServiceSpec;
-import belt.model.ServiceVolumes;
-import java.util.Set;
-import belt.core.StackLabel;
-import belt.model.state.StackReleases;
-import java.nio.charset.StandardCharsets;
-import belt.store.StoreProblem;
-import java.util.stream.Stream;
-import belt.model.TaskState;
-import belt.model.deploy.TimeLimit;
-import java.util.TreeMap;
-import belt.store.TxResult;
-import belt.model.VolumeClaim;
-import belt.model.backup.VolumeHandover;
-import belt.model.VolumeIdentity;
-import belt.control.volume.VolumeReports;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import belt.api.VolumeMessage;
 import belt.control.FakeClock;
 import belt.control.Specs;
 import belt.control.SteppedCluster;
+import belt.control.allocator.PortAllocator;
 import belt.control.deploy.Deployments;
+import belt.control.deploy.NodeSessions;
+import belt.control.loop.LoopDriver;
+import belt.control.ops.FileOps;
+import belt.control.ops.NetworkOps;
+import belt.control.ops.ServiceOps;
 import belt.control.secret.StoredSecrets;
+import belt.control.volume.VolumeReports;
+import belt.core.BeltException;
+import belt.core.Bytes;
+import belt.core.RandomId;
 import belt.core.Secret;
+import belt.core.StackLabel;
+import belt.model.Availability;
+import belt.model.DiskOrder;
+import belt.model.FileKind;
+import belt.model.FileReference;
+import belt.model.FileSpec;
+import belt.model.LocalVolume;
+import belt.model.ManagerPeer;
 import belt.model.Mount;
+import belt.model.NetworkAttachmentConfig;
+import belt.model.NetworkSpec;
 import belt.model.Node;
+import belt.model.NodeId;
+import belt.model.NodeVolumes;
+import belt.model.PortConfig;
+import belt.model.Protocol;
+import belt.model.PublishMode;
+import belt.model.RelayedQuery;
+import belt.model.ResourceType;
 import belt.model.Role;
+import belt.model.SecretReferences;
 import belt.model.Service;
+import belt.model.ServiceMode;
+import belt.model.ServiceSpec;
+import belt.model.ServiceVolumes;
 import belt.model.Task;
+import belt.model.TaskState;
+import belt.model.VolumeClaim;
+import belt.model.VolumeIdentity;
+import belt.model.backup.RepositoryRequest;
+import belt.model.backup.VolumeHandover;
+import belt.model.deploy.AdoptionOrder;
+import belt.model.deploy.DeploymentState;
+import belt.model.deploy.TimeLimit;
+import belt.model.image.ClusterImage;
+import belt.model.project.Confinement;
 import belt.model.setting.Claims;
+import belt.model.setting.RecoveryPolicy;
+import belt.model.state.PreviewRequest;
+import belt.model.state.ProjectPreview;
 import belt.model.state.ProjectPreview.State;
 import belt.model.state.Release;
+import belt.model.state.ResourceTypes;
+import belt.model.state.StackReleases;
+import belt.pki.ClusterCa;
 import belt.store.Action;
+import belt.store.ChangeAuthor;
+import belt.store.Proposer;
+import belt.store.StoreProblem;
+import belt.store.TxResult;
 import belt.store.View;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /// A {@link SteppedCluster} with the project `shop`, whose database is on the first of three workers and has a backup. The nodes have disks in
 /// memory, and the leader can be killed at a transaction of a preview or a deployment.
@@ -129,7 +128,8 @@ public final class PreviewCluster implements NodeSessions {
         NodeId manager =
                 cluster.join(
                                 current("manager")
-                                        .withRole(Role.MANAGER, new ManagerPeer("a:1", "a:2", "a:3")))
+                                        .withRole(
+                                                Role.MANAGER, new ManagerPeer("a:1", "a:2", "a:3")))
                         .id();
         cluster.availability(manager, Availability.DRAIN);
         for (int number = 1; number <= 3; number++) {
@@ -165,19 +165,25 @@ public final class PreviewCluster implements NodeSessions {
         services.create(
                 service("shop", "db", "data")
                         .changeContainer(container ->
-                                container.env(List.of("PASSWORD=" + SecretReferences.to("DB_PASSWORD")))));
+                                container.env(
+                                        List.of(
+                                                "PASSWORD="
+                                                        + SecretReferences.to("DB_PASSWORD")))));
         services.create(service("shop", "migrate").withMode(new ServiceMode.ReplicatedJob(1, 1)));
         services.create(
                 Specs.withSecrets(service("shop", "web", "uploads"), key)
                         .withLabel("belt.route.1.host", "shop.test")
                         .withPorts(
-                                List.of(new PortConfig("", Protocol.TCP, 80, 8080, PublishMode.INGRESS))));
+                                List.of(
+                                        new PortConfig(
+                                                "", Protocol.TCP, 80, 8080, PublishMode.INGRESS))));
         services.create(
                 Specs.withSecrets(
                         Specs.backupJob(
                                         "shop_data",
                                         "/mnt/backups",
-                                        new RecoveryPolicy(Duration.ofHours(1), Duration.ofDays(99)))
+                                        new RecoveryPolicy(
+                                                Duration.ofHours(1), Duration.ofDays(99)))
                                 .withLabel(StackLabel.NAME, "shop"),
                         restic));
         cluster.propose(
@@ -289,7 +295,9 @@ public final class PreviewCluster implements NodeSessions {
     /// A preview of `shop` that takes deployments, for tests that have no leader to open one.
     public static ProjectPreview ready(String stack, Instant now) {
         return ProjectPreview.reserved(
-                        request(stack, true, false, false), new ProjectPreview.Origin("ada", "", ""), now)
+                        request(stack, true, false, false),
+                        new ProjectPreview.Origin("ada", "", ""),
+                        now)
                 .seeded(now);
     }
 
@@ -326,7 +334,8 @@ public final class PreviewCluster implements NodeSessions {
                     .forEach(each -> all.add(each.kind() + " " + each.name()));
             return true;
         });
-        disks.forEach((node, disk) -> disk.keySet().forEach(each -> all.add(node + " has " + each)));
+        disks.forEach(
+                (node, disk) -> disk.keySet().forEach(each -> all.add(node + " has " + each)));
         return all.stream().sorted().toList();
     }
 
@@ -336,8 +345,10 @@ public final class PreviewCluster implements NodeSessions {
         Proposer log = this::propose;
         ServiceOps writes = services.through(log);
         return List.of(
-                new Deployments(cluster.store, log, writes, this, cluster.clock, Runnable::run).driver(),
-                new ProjectPreviews(cluster.store, log, writes, _ -> true, cluster.clock, Runnable::run)
+                new Deployments(cluster.store, log, writes, this, cluster.clock, Runnable::run)
+                        .driver(),
+                new ProjectPreviews(
+                                cluster.store, log, writes, _ -> true, cluster.clock, Runnable::run)
                         .driver());
     }
 
@@ -379,7 +390,10 @@ public final class PreviewCluster implements NodeSessions {
                         disk.entrySet().stream()
                                 .map(each ->
                                         new LocalVolume(
-                                                each.getKey(), false, each.getValue().orElse(null), false))
+                                                each.getKey(),
+                                                false,
+                                                each.getValue().orElse(null),
+                                                false))
                                 .toList(),
                         List.of());
         VolumeMessage.VolumeClaims reply =
@@ -406,7 +420,8 @@ public final class PreviewCluster implements NodeSessions {
     }
 
     private void run(NodeId node, Task task) {
-        ServiceSpec spec = read(view -> view.spec(task.serviceId(), task.specVersion())).orElseThrow();
+        ServiceSpec spec =
+                read(view -> view.spec(task.serviceId(), task.specVersion())).orElseThrow();
         if (RepositoryRequest.isJob(spec)) {
             if (downloadsFinish) {
                 cluster.end(task, full.contains(node) ? TaskState.FAILED : TaskState.COMPLETE);
@@ -433,7 +448,8 @@ public final class PreviewCluster implements NodeSessions {
                     .removeIf(each ->
                             each.getKey().equals(order.volume())
                                     && (order.identity() == null
-                                            || each.getValue().equals(Optional.of(order.identity()))));
+                                            || each.getValue()
+                                                    .equals(Optional.of(order.identity()))));
         }
         return new DiskOrder.Result(order.id(), "");
     }

@@ -1,25 +1,5 @@
 package belt.control.project;
 
-import belt.model.project.Confinement;
-import belt.model.FileKind;
-import belt.model.FileReference;
-import belt.model.state.HostCertificate;
-import java.time.Instant;
-import belt.model.LogDriver;
-import java.util.Map;
-import belt.model.NetworkSpec;
-import java.util.Optional;
-import belt.model.PortConfig;
-import belt.model.state.PreviewRequest;
-import belt.model.Protocol;
-import belt.model.PublishMode;
-import belt.model.setting.RecoveryPolicy;
-import belt.model.ServiceMode;
-import belt.model.ServiceSpec;
-import belt.core.StackLabel;
-import belt.model.StoredFile;
-import java.util.function.UnaryOperator;
-
 import static belt.control.project.PreviewCluster.of;
 import static belt.control.project.PreviewCluster.request;
 import static belt.control.project.PreviewCluster.service;
@@ -27,12 +7,31 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import belt.control.Specs;
+import belt.core.StackLabel;
+import belt.model.FileKind;
+import belt.model.FileReference;
+import belt.model.LogDriver;
 import belt.model.Mount;
+import belt.model.NetworkSpec;
+import belt.model.PortConfig;
+import belt.model.Protocol;
+import belt.model.PublishMode;
 import belt.model.Service;
+import belt.model.ServiceMode;
+import belt.model.ServiceSpec;
+import belt.model.StoredFile;
+import belt.model.project.Confinement;
 import belt.model.setting.Claims;
+import belt.model.setting.RecoveryPolicy;
+import belt.model.state.HostCertificate;
+import belt.model.state.PreviewRequest;
 import belt.model.state.ProjectPreview.State;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -51,7 +50,9 @@ class PreviewRulesTest {
     }
 
     private void assertRefused(ServiceSpec spec, String reason) {
-        assertThatThrownBy(() -> shop.services.create(spec)).as(reason).hasMessageContaining(reason);
+        assertThatThrownBy(() -> shop.services.create(spec))
+                .as(reason)
+                .hasMessageContaining(reason);
     }
 
     private static ServiceSpec mounting(ServiceSpec spec, Mount mount) {
@@ -65,18 +66,31 @@ class PreviewRulesTest {
                 "the published port 80/tcp",
                         spec ->
                                 spec.withPorts(
-                                        List.of(new PortConfig("", Protocol.TCP, 80, 0, PublishMode.INGRESS))),
+                                        List.of(
+                                                new PortConfig(
+                                                        "",
+                                                        Protocol.TCP,
+                                                        80,
+                                                        0,
+                                                        PublishMode.INGRESS))),
                 "a scheduled job",
                         spec ->
                                 spec.withMode(new ServiceMode.ReplicatedJob(1, 1))
                                         .withLabel("belt.schedule", "@daily"),
                 "the node path /var/run/docker.sock",
-                        spec -> mounting(spec, Mount.of("bind", "/var/run/docker.sock", "/s", true)),
-                "the setting privileged", spec -> spec.changeContainer(each -> each.privileged(true)),
+                        spec ->
+                                mounting(
+                                        spec, Mount.of("bind", "/var/run/docker.sock", "/s", true)),
+                "the setting privileged",
+                        spec -> spec.changeContainer(each -> each.privileged(true)),
                 "the capability NET_ADMIN",
-                        spec -> spec.changeContainer(each -> each.capabilityAdd(List.of("NET_ADMIN"))),
+                        spec ->
+                                spec.changeContainer(
+                                        each -> each.capabilityAdd(List.of("NET_ADMIN"))),
                 "the log driver syslog",
-                        spec -> spec.changeTask(task -> task.withLogDriver(new LogDriver("syslog", Map.of()))),
+                        spec ->
+                                spec.changeTask(task ->
+                                        task.withLogDriver(new LogDriver("syslog", Map.of()))),
                 "without basic_auth",
                         spec -> spec.withLabel("belt.route.1.host", spec.project() + ".test"));
     }
@@ -94,7 +108,8 @@ class PreviewRulesTest {
             }
         }
         assertThatThrownBy(() ->
-                        shop.networks.create(NetworkSpec.overlay("closed_out").withLabels(of("closed"))))
+                        shop.networks.create(
+                                NetworkSpec.overlay("closed_out").withLabels(of("closed"))))
                 .hasMessageContaining("outbound traffic");
     }
 
@@ -103,33 +118,45 @@ class PreviewRulesTest {
         Service web = shop.cluster.service(shop.services.create(service("closed", "web")));
 
         assertThatThrownBy(() ->
-                        shop.services.update(web.id(), web.meta().version(), Specs.on(web.spec(), "host")))
+                        shop.services.update(
+                                web.id(), web.meta().version(), Specs.on(web.spec(), "host")))
                 .hasMessageContaining("the network host");
         assertThatThrownBy(() ->
                         shop.services.update(
-                                web.id(), web.meta().version(), web.spec().withoutLabel(StackLabel.NAME)))
+                                web.id(),
+                                web.meta().version(),
+                                web.spec().withoutLabel(StackLabel.NAME)))
                 .hasMessageContaining("into or out of the preview closed");
     }
 
     @Test
     void noPreviewGetsWhatIsTheSources() {
         ServiceSpec web = service("open", "web");
-        StoredFile key = shop.read(view -> view.fileByName(FileKind.SECRET, "shop_key")).orElseThrow();
+        StoredFile key =
+                shop.read(view -> view.fileByName(FileKind.SECRET, "shop_key")).orElseThrow();
         shop.services.create(
                 mounting(service("shop", "media"), Mount.of("bind", "/srv/media", "/m", false)));
 
-        assertRefused(mounting(web, Mount.of("volume", "shop_data", "/d", true)), "shared volume shop_data");
-        assertRefused(web.withClaims(Claims.NONE.withVolumes(List.of("shop_data"))), "shared volume shop_data");
+        assertRefused(
+                mounting(web, Mount.of("volume", "shop_data", "/d", true)),
+                "shared volume shop_data");
+        assertRefused(
+                web.withClaims(Claims.NONE.withVolumes(List.of("shop_data"))),
+                "shared volume shop_data");
         assertRefused(mounting(web, Mount.of("bind", "/srv", "/m", true)), "has data of shop");
         assertRefused(Specs.on(web, "shop_default"), "the shared network shop_default");
         assertRefused(
-                web.withLabel("belt.route.1.host", "shop.test").withLabel("belt.route.1.path", "/a"),
+                web.withLabel("belt.route.1.host", "shop.test")
+                        .withLabel("belt.route.1.path", "/a"),
                 "which service shop_web serves");
         assertRefused(
                 Specs.withSecrets(web, new FileReference(key.id(), key.name(), "k", "0", "0", 0)),
                 "of project shop");
         assertRefused(
-                Specs.backupJob("open_data", "/mnt/backups", new RecoveryPolicy(Duration.ofHours(1), Duration.ZERO))
+                Specs.backupJob(
+                                "open_data",
+                                "/mnt/backups",
+                                new RecoveryPolicy(Duration.ofHours(1), Duration.ZERO))
                         .withLabel(StackLabel.NAME, "open"),
                 "the backup of open_data");
     }
@@ -148,7 +175,8 @@ class PreviewRulesTest {
         Service db = shop.find("shop_db").orElseThrow();
 
         assertRefused(service("open", "db", "made"), "the existing volume open_made on worker3");
-        assertRefused(service("open", "web").withLabel("belt.route.1.host", "old.test"), "belt-cert-old");
+        assertRefused(
+                service("open", "web").withLabel("belt.route.1.host", "old.test"), "belt-cert-old");
         assertRefused(service("open", "web").withName("web"), "must begin with open_");
         assertThatThrownBy(() -> shop.files.relabel(key, version, of("open")))
                 .hasMessageContaining("into or out of");
@@ -174,6 +202,7 @@ class PreviewRulesTest {
         assertRefused(Specs.on(other, "open_default"), "reserved for the preview open");
         assertRefused(mounting(other, Mount.of("volume", "open_data", "/d", false)), "reserved");
         assertRefused(other.withName("Open_other"), "reserved");
-        assertThatThrownBy(() -> shop.secret("open_key", Map.of(), "x")).hasMessageContaining("reserved");
+        assertThatThrownBy(() -> shop.secret("open_key", Map.of(), "x"))
+                .hasMessageContaining("reserved");
     }
 }

@@ -1,25 +1,5 @@
 package belt.control.project;
 
-import belt.model.backup.BackupStatus;
-import belt.core.BeltException;
-import belt.model.ClusterRestore;
-import belt.model.FileReference;
-import belt.model.state.HostCertificate;
-import java.time.Instant;
-import java.util.stream.IntStream;
-import java.util.Map;
-import belt.model.NetworkSpec;
-import java.util.Objects;
-import java.util.Optional;
-import belt.model.state.PreviewRequest;
-import belt.model.state.ProjectPreview;
-import belt.core.Secret;
-import belt.control.ops.ServiceOps;
-import belt.model.ServiceSpec;
-import belt.model.state.StackReleases;
-import java.util.stream.Stream;
-import belt.model.VolumeIdentity;
-
 import static belt.control.project.PreviewCluster.of;
 import static belt.control.project.PreviewCluster.request;
 import static belt.control.project.PreviewCluster.service;
@@ -27,13 +7,32 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import belt.control.Specs;
+import belt.control.ops.ServiceOps;
+import belt.core.BeltException;
+import belt.core.Secret;
+import belt.model.ClusterRestore;
+import belt.model.FileReference;
+import belt.model.NetworkSpec;
 import belt.model.Service;
+import belt.model.ServiceSpec;
+import belt.model.VolumeIdentity;
+import belt.model.backup.BackupStatus;
+import belt.model.state.HostCertificate;
+import belt.model.state.PreviewRequest;
+import belt.model.state.ProjectPreview;
 import belt.model.state.ProjectPreview.Seed;
 import belt.model.state.ProjectPreview.State;
+import belt.model.state.StackReleases;
 import belt.store.Action;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Random;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /// `-Dsimulation.count=N` runs more seeds.
@@ -53,7 +52,8 @@ class ProjectPreviewsTest {
         assertThat(ready.seeds())
                 .extracting(seed -> seed.volume() + " " + seed.snapshot() + seed.reason())
                 .containsExactly(
-                        "pr_data " + PreviewCluster.SNAPSHOT, "pr_uploads shop_uploads has no backup");
+                        "pr_data " + PreviewCluster.SNAPSHOT,
+                        "pr_uploads shop_uploads has no backup");
         assertThat(shop.disk(shop.worker(2))).containsKey("pr_data");
         assertThat(shop.inventory())
                 .filteredOn(line -> line.startsWith("service pr_"))
@@ -61,10 +61,16 @@ class ProjectPreviewsTest {
         ServiceSpec web = shop.find("pr_web").orElseThrow().spec();
         assertThat(web.routes()).isEmpty();
         assertThat(web.ports()).isEmpty();
-        assertThat(web.container().secrets()).extracting(FileReference::name).containsExactly("pr_key");
+        assertThat(web.container().secrets())
+                .extracting(FileReference::name)
+                .containsExactly("pr_key");
         assertThat(web.task().networks().getFirst().aliases()).contains("web", "shop_web");
         assertThat(ready.notes()).contains("shop_web runs without the published port 80/tcp");
-        assertThat(shop.read(view -> view.networkByName("pr_default")).orElseThrow().spec().internal())
+        assertThat(
+                        shop.read(view -> view.networkByName("pr_default"))
+                                .orElseThrow()
+                                .spec()
+                                .internal())
                 .isTrue();
     }
 
@@ -74,7 +80,8 @@ class ProjectPreviewsTest {
         shop.await(shop.open(request("open", false, true, false)), State.READY);
 
         assertThat(shop.storedSecret("closed", "DB_PASSWORD")).isEqualTo("in the data");
-        assertThat(shop.storedSecret("closed", "RESTIC_PASSWORD")).isNotEqualTo("opens the backups");
+        assertThat(shop.storedSecret("closed", "RESTIC_PASSWORD"))
+                .isNotEqualTo("opens the backups");
         assertThat(shop.inventory()).noneMatch(line -> line.startsWith("stored-secret open/"));
     }
 
@@ -99,7 +106,8 @@ class ProjectPreviewsTest {
         assertThat(seed.tried()).containsExactly(shop.worker(2), shop.worker(3), shop.worker(1));
 
         shop.full.add(shop.worker(1));
-        ProjectPreview failed = shop.await(shop.open(request("next", true, true, true)), State.FAILED);
+        ProjectPreview failed =
+                shop.await(shop.open(request("next", true, true, true)), State.FAILED);
         assertThat(Objects.requireNonNull(failed.failure()).message())
                 .startsWith("cannot restore shop_data into preview next: worker1");
         assertThat(shop.find("next_db")).isEmpty();
@@ -108,7 +116,8 @@ class ProjectPreviewsTest {
     @Test
     void aSourceWithoutAnyBackupIsRefused() {
         shop.cluster.propose(
-                new Action.RemoveResource(BackupStatus.KIND.name(), "shop_data", Action.ANY_VERSION));
+                new Action.RemoveResource(
+                        BackupStatus.KIND.name(), "shop_data", Action.ANY_VERSION));
 
         assertThatThrownBy(() -> shop.open(rehearsal()))
                 .hasMessageContaining("no volume of project shop has a backup");
@@ -132,11 +141,13 @@ class ProjectPreviewsTest {
         shop.services.secrets().set("stored", "KEY", Secret.of("x"));
         shop.put(StackReleases.KIND, "released", StackReleases.NONE);
         shop.disk(shop.worker(3)).put("disk_data", Optional.empty());
-        shop.services.create(ServiceSpec.ofImage("Nested_x_web", "web:1").withLabels(of("Nested_x")));
+        shop.services.create(
+                ServiceSpec.ofImage("Nested_x_web", "web:1").withLabels(of("Nested_x")));
         shop.pass(Duration.ofSeconds(1));
         shop.open(request("twice", true, false, false));
 
-        for (String name : List.of("secret", "network", "stored", "released", "disk", "nested", "twice")) {
+        for (String name :
+                List.of("secret", "network", "stored", "released", "disk", "nested", "twice")) {
             assertThatThrownBy(() -> shop.open(request(name, true, false, false)))
                     .as(name)
                     .isInstanceOf(BeltException.Conflict.class);
@@ -161,7 +172,8 @@ class ProjectPreviewsTest {
                     return shop.cluster.log.propose(actions);
                 });
 
-        assertThatThrownBy(() -> racing.create(ServiceSpec.ofImage("pr_web", "web:1").withLabels(of("pr"))))
+        assertThatThrownBy(() ->
+                        racing.create(ServiceSpec.ofImage("pr_web", "web:1").withLabels(of("pr"))))
                 .hasMessageContaining("does not have its data yet");
     }
 
@@ -198,7 +210,8 @@ class ProjectPreviewsTest {
         shop.put(
                 HostCertificate.KIND,
                 "belt-cert-pr",
-                new HostCertificate("pr.shop.test", new HostCertificate.Issued("ca"), never, never));
+                new HostCertificate(
+                        "pr.shop.test", new HostCertificate.Issued("ca"), never, never));
         shop.put(StackReleases.KIND, "pr", StackReleases.NONE);
         shop.pass(request.lifetime());
 
@@ -209,7 +222,8 @@ class ProjectPreviewsTest {
 
         shop.pass(PreviewRun.RETENTION);
         shop.pass(Duration.ofSeconds(1));
-        assertThat(shop.<Boolean>read(view -> view.resources(ProjectPreview.KIND).isEmpty())).isTrue();
+        assertThat(shop.<Boolean>read(view -> view.resources(ProjectPreview.KIND).isEmpty()))
+                .isTrue();
         shop.services.create(late);
     }
 
@@ -235,12 +249,16 @@ class ProjectPreviewsTest {
 
         assertThat(shop.await(request, State.LINGERING).notes())
                 .containsExactly("node worker2 deletes the volumes of pr when it is up again");
-        assertThatThrownBy(() -> shop.open(rehearsal())).hasMessageContaining("still being removed");
+        assertThatThrownBy(() -> shop.open(rehearsal()))
+                .hasMessageContaining("still being removed");
 
         shop.broken.add(shop.worker(2));
         shop.cluster.up(shop.worker(2));
         IntStream.range(0, 5).forEach(_ -> shop.pass(Duration.ofSeconds(5)));
-        assertThat(shop.preview(request).notes()).singleElement().asString().endsWith("the volume is in use");
+        assertThat(shop.preview(request).notes())
+                .singleElement()
+                .asString()
+                .endsWith("the volume is in use");
 
         shop.broken.clear();
         shop.await(request, State.REMOVED);
@@ -279,7 +297,8 @@ class ProjectPreviewsTest {
                         .as("seed %d", seed)
                         .hasSize(1);
             } else {
-                IntStream.range(0, random.nextInt(14)).forEach(_ -> world.pass(Duration.ofSeconds(1)));
+                IntStream.range(0, random.nextInt(14))
+                        .forEach(_ -> world.pass(Duration.ofSeconds(1)));
             }
             world.previews.remove(request.id());
             world.await(request, State.REMOVED);
@@ -293,7 +312,8 @@ class ProjectPreviewsTest {
 
     private static List<Long> sourceTasks(PreviewCluster world) {
         return Stream.of("shop_db", "shop_web")
-                .flatMap(name -> world.cluster.running(world.find(name).orElseThrow().id()).stream())
+                .flatMap(
+                        name -> world.cluster.running(world.find(name).orElseThrow().id()).stream())
                 .map(task -> task.number())
                 .toList();
     }

@@ -1,8 +1,5 @@
 package belt.daemon.api;
 
-import belt.control.project.PreviewOps;
-import belt.model.state.PreviewRequest;
-
 import belt.control.deploy.DeploymentOps;
 import belt.control.image.ImagePlatforms;
 import belt.control.ops.ClaimOps;
@@ -20,6 +17,7 @@ import belt.control.ops.ResourceOps;
 import belt.control.ops.ServiceOps;
 import belt.control.ops.TicketOps;
 import belt.control.ops.UpgradeOps;
+import belt.control.project.PreviewOps;
 import belt.control.roles.RaftMembership;
 import belt.control.scheduler.PlacementReport;
 import belt.control.scheduler.Rebalancing;
@@ -72,6 +70,7 @@ import belt.model.preview.ConfirmedDeployment;
 import belt.model.preview.Finding;
 import belt.model.preview.Preview;
 import belt.model.preview.Proposal;
+import belt.model.state.PreviewRequest;
 import belt.model.upgrade.UpgradeRequest;
 import belt.spec.ApiError;
 import belt.store.ChangeAuthor;
@@ -102,7 +101,7 @@ public final class DaemonControl implements ClusterControl {
     private final ClaimOps claims;
     private final HandoverOps handovers;
     private final PreviewOps projectPreviews;
-private final OperatorOps operators;
+    private final OperatorOps operators;
     private final FileOps files;
     private final ResourceOps resources;
     private final MirrorOps mirror;
@@ -123,7 +122,7 @@ private final OperatorOps operators;
         this.claims = new ClaimOps(role.store(), role.raft());
         this.handovers = new HandoverOps(role.store(), role.raft(), role.clock());
         this.projectPreviews = new PreviewOps(role.store(), role.raft(), role.clock());
-this.operators = new OperatorOps(role.store(), role.raft(), role.clock());
+        this.operators = new OperatorOps(role.store(), role.raft(), role.clock());
         this.files = new FileOps(role.store(), role.raft());
         this.resources = new ResourceOps(role.store(), role.raft());
         this.mirror = new MirrorOps(role.store(), role.raft(), role.clock());
@@ -400,22 +399,22 @@ this.operators = new OperatorOps(role.store(), role.raft(), role.clock());
     }
 
     @Override
-public void openPreview(PreviewRequest request) {
-projectPreviews.open(request, ChangeAuthor.current().orElseThrow());
-}
+    public void openPreview(PreviewRequest request) {
+        projectPreviews.open(request, ChangeAuthor.current().orElseThrow());
+    }
 
-@Override
-public void extendPreview(String id, Duration lifetime) {
-projectPreviews.extend(id, lifetime);
-}
+    @Override
+    public void extendPreview(String id, Duration lifetime) {
+        projectPreviews.extend(id, lifetime);
+    }
 
-@Override
-public void removePreview(String id) {
-projectPreviews.remove(id);
-}
+    @Override
+    public void removePreview(String id) {
+        projectPreviews.remove(id);
+    }
 
-@Override
-public void removeTicket(String id) {
+    @Override
+    public void removeTicket(String id) {
         tickets.remove(id);
     }
 

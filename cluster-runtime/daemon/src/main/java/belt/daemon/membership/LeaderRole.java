@@ -1,7 +1,5 @@
 package belt.daemon.membership;
 
-import belt.control.project.ProjectPreviews;
-
 import belt.api.KernelMessage;
 import belt.api.Message;
 import belt.api.RoleMessage;
@@ -26,6 +24,7 @@ import belt.control.ops.BackupOps;
 import belt.control.ops.NodeAttachments;
 import belt.control.ops.ServiceOps;
 import belt.control.ops.SpotDrain;
+import belt.control.project.ProjectPreviews;
 import belt.control.push.InfluxPush;
 import belt.control.roles.RaftMembership;
 import belt.control.roles.Roles;
@@ -56,7 +55,7 @@ public final class LeaderRole implements AutoCloseable {
             Executors.newThreadPerTaskExecutor(Thread.ofVirtual().name("deployment").factory());
     private final Deployments deployments;
     private final ProjectPreviews previews;
-private final Dispatcher dispatcher;
+    private final Dispatcher dispatcher;
     private final Roles roles;
     private final LogBroker logs = new LogBroker();
     private final QueryBroker queries = new QueryBroker();
@@ -99,8 +98,9 @@ private final Dispatcher dispatcher;
                         new LeaderSessions(images, volumes, queries),
                         clock,
                         deploying);
-        this.previews = new ProjectPreviews(store, proposer, services, images::drop, clock, deploying);
-this.dispatcher = new Dispatcher(store, proposer, managers, logs, dispatching, clock);
+        this.previews =
+                new ProjectPreviews(store, proposer, services, images::drop, clock, deploying);
+        this.dispatcher = new Dispatcher(store, proposer, managers, logs, dispatching, clock);
         this.attachments = new NodeAttachments(store, proposer);
         this.roles = new Roles(store, proposer, membership, self);
         this.backups = new BackupOps(store, proposer);

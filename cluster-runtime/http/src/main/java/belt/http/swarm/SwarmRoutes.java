@@ -1,8 +1,5 @@
 package belt.http.swarm;
 
-import belt.http.swarm.service.ProjectPreviewsApi;
-
-import belt.http.swarm.service.SnapshotCostsApi;
 import belt.core.LoopWork;
 import belt.http.relay.Engine;
 import belt.http.relay.LeaderForwarder;
@@ -53,6 +50,7 @@ import belt.http.swarm.service.DeploymentsApi;
 import belt.http.swarm.service.FilesApi;
 import belt.http.swarm.service.HandoversApi;
 import belt.http.swarm.service.PlacementApi;
+import belt.http.swarm.service.ProjectPreviewsApi;
 import belt.http.swarm.service.RandomName;
 import belt.http.swarm.service.RouteProbeApi;
 import belt.http.swarm.service.ServicesApi;
@@ -142,7 +140,7 @@ public final class SwarmRoutes {
         new ClusterUsageApi(gate).addTo(router);
         new ClaimsApi(gate).addTo(router);
         new HandoversApi(gate).addTo(router);
-new ProjectPreviewsApi(gate).addTo(router);
+        new ProjectPreviewsApi(gate).addTo(router);
         new VolumeBackupsApi(gate).addTo(router);
         new HistoryApi(gate).addTo(router);
         new ProblemsApi(gate).addTo(router);

@@ -9,9 +9,9 @@ import org.jspecify.annotations.Nullable;
 /// @param dropped what it has lost, each as a noun phrase such as `the published port 80/tcp`; empty if it needed no change
 public record Confined<T>(@Nullable T spec, List<String> dropped) {
     /// Precedes the name of a volume that the preview has replaced with one of its own.
-public static final String SHARED_VOLUME = "the shared volume ";
+    public static final String SHARED_VOLUME = "the shared volume ";
 
-public Confined {
+    public Confined {
         dropped = List.copyOf(dropped);
     }
 }

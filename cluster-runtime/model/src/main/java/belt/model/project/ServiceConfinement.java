@@ -1,19 +1,19 @@
 package belt.model.project;
 
-import belt.model.PrivatePort;
 import belt.core.ClaimLabel;
 import belt.core.StackLabel;
 import belt.core.Words;
-import belt.model.setting.Claims;
 import belt.model.ContainerSpec;
 import belt.model.HostAccess;
 import belt.model.LogDriver;
 import belt.model.Mount;
 import belt.model.NetworkAttachmentConfig;
+import belt.model.PrivatePort;
 import belt.model.Privileges;
 import belt.model.ProjectMount;
 import belt.model.ServiceSpec;
 import belt.model.route.Route;
+import belt.model.setting.Claims;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -38,9 +38,9 @@ final class ServiceConfinement {
                     "(CAP_)?(AUDIT_WRITE|CHOWN|DAC_OVERRIDE|FOWNER|FSETID|KILL|MKNOD|NET_BIND_SERVICE|NET_RAW|SETFCAP|SETGID|SETPCAP|SETUID|SYS_CHROOT|IPC_LOCK|SYS_NICE|SYS_RESOURCE)");
 
     /// These proxies find services by their labels, and would send the source's visitors to the preview.
-private static final Pattern PROXY_LABEL = Pattern.compile("(traefik|caddy(_\\d+)?)(\\..*)?");
+    private static final Pattern PROXY_LABEL = Pattern.compile("(traefik|caddy(_\\d+)?)(\\..*)?");
 
-/// A volume cannot be mounted in place of a file.
+    /// A volume cannot be mounted in place of a file.
     private static final Pattern FILE = Pattern.compile(".*/[^/]+\\.[A-Za-z][A-Za-z0-9]*");
 
     private final Confinement preview;
@@ -101,7 +101,9 @@ private static final Pattern PROXY_LABEL = Pattern.compile("(traefik|caddy(_\\d+
                                 ClaimLabel.CACHES,
                                 String.join(
                                         ",",
-                                        Stream.of(caches.split(",")).map(this::ownVolume).toList()));
+                                        Stream.of(caches.split(","))
+                                                .map(this::ownVolume)
+                                                .toList()));
     }
 
     private boolean isVolume(String source) {
@@ -129,10 +131,10 @@ private static final Pattern PROXY_LABEL = Pattern.compile("(traefik|caddy(_\\d+
             if (mounts.stream().map(Mount::source).anyMatch(each -> isSame(each, filled))) {
                 kept.add(name);
             }
-boolean replacedPath = ProjectMount.isNodePath(claim) && !dropped.isEmpty();
-if (!kept.contains(claim) && !replacedPath) {
-dropped.add(Confined.SHARED_VOLUME + claim);
-}
+            boolean replacedPath = ProjectMount.isNodePath(claim) && !dropped.isEmpty();
+            if (!kept.contains(claim) && !replacedPath) {
+                dropped.add(Confined.SHARED_VOLUME + claim);
+            }
         }
         return kept;
     }
@@ -252,18 +254,20 @@ dropped.add(Confined.SHARED_VOLUME + claim);
     }
 
     private ServiceSpec withoutProxyLabels(ServiceSpec spec) {
-return spec.withLabels(withoutProxyLabels(spec.labels())).changeContainer(container -> container.labels(withoutProxyLabels(spec.container().labels())));
-}
+        return spec.withLabels(withoutProxyLabels(spec.labels()))
+                .changeContainer(container ->
+                        container.labels(withoutProxyLabels(spec.container().labels())));
+    }
 
-private Map<String, String> withoutProxyLabels(Map<String, String> labels) {
-var kept = new HashMap<>(labels);
-if (kept.keySet().removeIf(PROXY_LABEL.asMatchPredicate())) {
-dropped.add("the labels for Traefik or Caddy");
-}
-return kept;
-}
+    private Map<String, String> withoutProxyLabels(Map<String, String> labels) {
+        var kept = new HashMap<>(labels);
+        if (kept.keySet().removeIf(PROXY_LABEL.asMatchPredicate())) {
+            dropped.add("the labels for Traefik or Caddy");
+        }
+        return kept;
+    }
 
-private ServiceSpec withLocalLog(ServiceSpec spec) {
+    private ServiceSpec withLocalLog(ServiceSpec spec) {
         LogDriver log = spec.task().logDriverOrDefault();
         if (LOCAL_LOGS.contains(log.name())) {
             return spec;
@@ -273,8 +277,13 @@ private ServiceSpec withLocalLog(ServiceSpec spec) {
     }
 
     private ServiceSpec withoutEntrances(ServiceSpec spec) {
-Stream.concat(spec.ports().stream().map(port -> PrivatePort.of("", port)), spec.privatePorts().stream())
-.forEach(port -> dropped.add("the published port %d/%s".formatted(port.target(), Words.lower(port.protocol()))));
+        Stream.concat(
+                        spec.ports().stream().map(port -> PrivatePort.of("", port)),
+                        spec.privatePorts().stream())
+                .forEach(port ->
+                        dropped.add(
+                                "the published port %d/%s"
+                                        .formatted(port.target(), Words.lower(port.protocol()))));
         var labels = new HashMap<>(spec.labels());
         for (String label : new TreeSet<>(labels.keySet())) {
             if (label.startsWith(Route.PREFIX) && label.endsWith(".host")) {
@@ -295,8 +304,7 @@ Stream.concat(spec.ports().stream().map(port -> PrivatePort.of("", port)), spec.
         HostAccess.restricted(container).forEach(each -> dropped.add("the setting " + each));
         Privileges given = container.privileges();
         var confined =
-                new Privileges(
-                        given.noNewPrivileges(), "", "", "", Privileges.NONE.selinux());
+                new Privileges(given.noNewPrivileges(), "", "", "", Privileges.NONE.selinux());
         boolean weakened = !given.securityOptions().equals(confined.securityOptions());
         if (weakened) {
             dropped.add("the setting security_opt");

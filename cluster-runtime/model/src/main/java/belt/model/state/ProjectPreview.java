@@ -1,13 +1,13 @@
 package belt.model.state;
 
-import belt.model.backup.VolumeSnapshot;
-import belt.model.Node;
 import belt.core.Durations;
 import belt.core.Sha256;
+import belt.model.Node;
 import belt.model.NodeId;
 import belt.model.ResourceAccess;
 import belt.model.ResourceType;
 import belt.model.ServiceVolumes;
+import belt.model.backup.VolumeSnapshot;
 import belt.model.deploy.Failure;
 import java.time.Duration;
 import java.time.Instant;
@@ -105,20 +105,20 @@ public record ProjectPreview(
         }
 
         public static Seed empty(String volume, String source, String reason) {
-return new Seed(volume, source, "", null, reason, "", List.of(), false);
-}
+            return new Seed(volume, source, "", null, reason, "", List.of(), false);
+        }
 
-public Seed from(VolumeSnapshot other) {
-return new Seed(volume, source, other.id(), other.time(), "", handover, tried, false);
-}
+        public Seed from(VolumeSnapshot other) {
+            return new Seed(volume, source, other.id(), other.time(), "", handover, tried, false);
+        }
 
-public Seed trying(String id, NodeId node) {
-List<NodeId> all = Stream.concat(tried.stream(), Stream.of(node)).toList();
-return new Seed(volume, source, snapshot, takenAt, reason, id, all, false);
-}
+        public Seed trying(String id, NodeId node) {
+            List<NodeId> all = Stream.concat(tried.stream(), Stream.of(node)).toList();
+            return new Seed(volume, source, snapshot, takenAt, reason, id, all, false);
+        }
 
-public boolean isEmpty() {
-return snapshot.isEmpty();
+        public boolean isEmpty() {
+            return snapshot.isEmpty();
         }
 
         public String shortId() {
@@ -140,7 +140,7 @@ return snapshot.isEmpty();
             List<String> volumes, List<String> hosts, List<String> images, List<Disk> disks) {
         private static final int MAX_IMAGES = 200;
 
-public static final Holdings NONE =
+        public static final Holdings NONE =
                 new Holdings(List.of(), List.of(), List.of(), List.of());
 
         public Holdings {
@@ -158,11 +158,12 @@ public static final Holdings NONE =
                 Collection<String> moreVolumes,
                 Collection<String> moreHosts,
                 Collection<String> moreImages) {
-List<String> all = union(images, moreImages);
-return new Holdings(
+            List<String> all = union(images, moreImages);
+            return new Holdings(
                     union(volumes, moreVolumes),
                     union(hosts, moreHosts),
-                    all.subList(Math.max(0, all.size() - MAX_IMAGES), all.size()), disks);
+                    all.subList(Math.max(0, all.size() - MAX_IMAGES), all.size()),
+                    disks);
         }
 
         public Holdings addingNodes(Stream<NodeId> nodes) {
@@ -176,11 +177,14 @@ return new Holdings(
         }
 
         /// With this in place of what was known about its node.
-public Holdings with(Disk changed) {
-return withDisks(disks.stream().map(disk -> disk.node().equals(changed.node()) ? changed : disk).toList());
-}
+        public Holdings with(Disk changed) {
+            return withDisks(
+                    disks.stream()
+                            .map(disk -> disk.node().equals(changed.node()) ? changed : disk)
+                            .toList());
+        }
 
-private Holdings withDisks(List<Disk> other) {
+        private Holdings withDisks(List<Disk> other) {
             return new Holdings(volumes, hosts, images, other);
         }
 
@@ -223,10 +227,10 @@ private Holdings withDisks(List<Disk> other) {
     }
 
     public static boolean isKnownTo(Node node) {
-return node.description().features().contains(FEATURE);
-}
+        return node.description().features().contains(FEATURE);
+    }
 
-/// Why no preview can live that long.
+    /// Why no preview can live that long.
     public static Optional<String> findFault(Duration lifetime) {
         return lifetime.isPositive() && lifetime.compareTo(MAX_LIFETIME) <= 0
                 ? Optional.empty()
@@ -293,7 +297,9 @@ return node.description().features().contains(FEATURE);
 
     /// One that is only reserved has nothing to remove.
     public ProjectPreview ending(Instant now) {
-        return with(new Times(times.opened, times.expires, times.seeded, times.ready, now)).withNotes(List.of()).in(state == State.RESERVED ? State.REMOVED : State.REMOVING);
+        return with(new Times(times.opened, times.expires, times.seeded, times.ready, now))
+                .withNotes(List.of())
+                .in(state == State.RESERVED ? State.REMOVED : State.REMOVING);
     }
 
     public ProjectPreview expiringAt(Instant other) {

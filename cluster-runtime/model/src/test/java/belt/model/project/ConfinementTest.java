@@ -1,15 +1,14 @@
 package belt.model.project;
 
-import java.util.Map;
-import java.util.Objects;
-import belt.model.ServiceSpec;
-import belt.core.StackLabel;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
+import belt.core.StackLabel;
 import belt.model.Mount;
+import belt.model.ServiceSpec;
 import belt.model.setting.Claims;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
 class ConfinementTest {
@@ -82,7 +81,8 @@ class ConfinementTest {
                                         "belt.route.10.basic_auth", "pr_login",
                                         "traefik.enable", "true"));
 
-        assertThat(confined(spec).labels()).containsOnlyKeys("belt.route.10.host", "belt.route.10.basic_auth");
+        assertThat(confined(spec).labels())
+                .containsOnlyKeys("belt.route.10.host", "belt.route.10.basic_auth");
         assertThat(preview.confine(spec).dropped())
                 .contains("the route a.test without basic_auth", "the labels for Traefik or Caddy");
     }

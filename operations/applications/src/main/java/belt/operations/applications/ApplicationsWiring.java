@@ -1,7 +1,5 @@
 package belt.operations.applications;
 
-import belt.operations.applications.deploy.PreviewOperations;
-
 import belt.client.ClusterClient;
 import belt.core.Secret;
 import belt.model.ServiceSpec;
@@ -14,6 +12,7 @@ import belt.operations.applications.deploy.DeploymentOperations;
 import belt.operations.applications.deploy.DeploymentPorts;
 import belt.operations.applications.deploy.DeploymentWait;
 import belt.operations.applications.deploy.PortRules;
+import belt.operations.applications.deploy.PreviewOperations;
 import belt.operations.applications.deploy.RecoveryCheck;
 import belt.operations.applications.image.ImageBuilds;
 import belt.operations.applications.image.ImageDelivery;

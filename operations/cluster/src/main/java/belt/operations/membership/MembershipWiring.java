@@ -482,8 +482,8 @@ public final class MembershipWiring {
         return List.of(
                 new ApplicationsWiring(context).deploymentOperations(),
                 new ApplicationsWiring(context).previewOperations(),
- new DataWiring(context).handoverOperations(),
- new DrainOperations(access.apis(), drainer(), context.environment().clock()),
+                new DataWiring(context).handoverOperations(),
+                new DrainOperations(access.apis(), drainer(), context.environment().clock()),
                 upgradeOperations());
     }
 

@@ -1,7 +1,5 @@
 package belt.http.swarm.node;
 
-import belt.model.state.PreviewRequest;
-
 import belt.core.Bytes;
 import belt.core.Secret;
 import belt.model.AccessEvent;
@@ -43,6 +41,7 @@ import belt.model.preview.ConfirmedDeployment;
 import belt.model.preview.Finding;
 import belt.model.preview.Preview;
 import belt.model.preview.Proposal;
+import belt.model.state.PreviewRequest;
 import belt.model.upgrade.UpgradeRequest;
 import belt.store.View;
 import java.time.Duration;
@@ -221,15 +220,15 @@ public interface ClusterControl {
     void signalHandover(String id, VolumeHandover.Signal signal);
 
     /// Has no effect if the request is repeated.
-void openPreview(PreviewRequest request);
+    void openPreview(PreviewRequest request);
 
-/// @param id that of its request
-void extendPreview(String id, Duration lifetime);
+    /// @param id that of its request
+    void extendPreview(String id, Duration lifetime);
 
-/// Has no effect if the removal has begun, or no preview has this request's ID.
-void removePreview(String id);
+    /// Has no effect if the removal has begun, or no preview has this request's ID.
+    void removePreview(String id);
 
-/// Revokes a join ticket; has no effect if there is none.
+    /// Revokes a join ticket; has no effect if there is none.
     void removeTicket(String id);
 
     /// Adds an operator's certificate; has no effect if it is known.

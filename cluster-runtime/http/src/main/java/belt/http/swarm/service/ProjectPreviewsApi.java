@@ -1,27 +1,26 @@
 package belt.http.swarm.service;
 
-import belt.spec.ApiError;
-import java.util.Base64;
-import java.util.stream.Collectors;
-import java.io.IOException;
+import belt.core.codec.MalformedException;
+import belt.core.codec.RecordCodec;
+import belt.http.server.Exchange;
+import belt.http.server.Permission;
+import belt.http.server.Router;
 import belt.http.swarm.node.LeaderGate;
 import belt.http.swarm.node.LocalNode;
-import belt.core.codec.MalformedException;
-import belt.http.server.Permission;
-import belt.model.state.PreviewRequest;
-import belt.model.state.ProjectPreview;
-import belt.core.codec.RecordCodec;
 import belt.http.swarm.node.Requests;
-import belt.http.server.Router;
+import belt.model.Service;
 import belt.model.ServiceSpec;
 import belt.model.ServiceVolumes;
-import java.util.Set;
-
-import belt.http.server.Exchange;
-import belt.model.Service;
+import belt.model.state.PreviewRequest;
+import belt.model.state.ProjectPreview;
+import belt.spec.ApiError;
 import belt.store.View;
+import java.io.IOException;
 import java.time.Duration;
+import java.util.Base64;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /// `/belt/v1/project-previews`: opens, extends and removes previews. They are read as resources.
 public final class ProjectPreviewsApi {
@@ -57,7 +56,9 @@ public final class ProjectPreviewsApi {
                 });
         if (request.data()) {
             var admission = new ServiceAdmission(exchange, leading.store());
-            leading.store().read(view -> holdersOfData(view, request.source())).forEach(admission::checkRole);
+            leading.store()
+                    .read(view -> holdersOfData(view, request.source()))
+                    .forEach(admission::checkRole);
         }
         leading.control().openPreview(request);
         exchange.empty(204);
@@ -72,7 +73,8 @@ public final class ProjectPreviewsApi {
                         .flatMap(spec -> new ServiceVolumes(spec).used().stream())
                         .collect(Collectors.toSet());
         return all.stream()
-                .filter(spec -> new ServiceVolumes(spec).used().stream().anyMatch(volumes::contains))
+                .filter(spec ->
+                        new ServiceVolumes(spec).used().stream().anyMatch(volumes::contains))
                 .toList();
     }
 

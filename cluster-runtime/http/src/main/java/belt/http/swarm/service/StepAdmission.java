@@ -131,12 +131,16 @@ record StepAdmission(Exchange exchange, Store store, String stack) {
                     ReleaseCheck.check(store, role(), stack, releases);
                 }
             }
-            case BeginAdoption _, OrderNode _, CommitAdoption _, FinishAdoption _, UndoAdoption _ -> {
-role().require(Level.ADMIN, "adopting project " + stack);
-if (store.read(view -> view.preview(stack)).isPresent()) {
-throw ApiError.badRequest("the preview " + stack + " cannot adopt containers");
-}
-}
+            case BeginAdoption _,
+                    OrderNode _,
+                    CommitAdoption _,
+                    FinishAdoption _,
+                    UndoAdoption _ -> {
+                role().require(Level.ADMIN, "adopting project " + stack);
+                if (store.read(view -> view.preview(stack)).isPresent()) {
+                    throw ApiError.badRequest("the preview " + stack + " cannot adopt containers");
+                }
+            }
             case Await(var expectations, _) when expectations.isEmpty() ->
                     throw ApiError.badRequest("a step waits for nothing");
             case SkipUnlessReplaced(_, int steps) when steps < 0 ->

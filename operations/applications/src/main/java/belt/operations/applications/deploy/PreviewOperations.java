@@ -1,36 +1,31 @@
 package belt.operations.applications.deploy;
 
-import belt.operations.access.api.Apis;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.atomic.AtomicReference;
-import belt.core.BeltException;
 import belt.client.ClientProblem;
-import belt.operations.applications.service.Convergence;
-import belt.core.CoreProblem;
-import belt.operations.applications.service.DeploymentProblem;
-import belt.operations.access.api.LeaderOperations;
-import belt.operations.applications.service.LeaderReports;
-import java.util.Map;
-import belt.client.NodeSummary;
-import org.jspecify.annotations.Nullable;
-import belt.model.state.OperationRecord;
-import belt.operations.access.api.Polling;
-import belt.model.state.PreviewRequest;
-import belt.model.state.ProjectPreview;
 import belt.client.ProjectPreviewClient;
-import belt.operations.workspace.invocation.Reporter;
-
+import belt.core.BeltException;
+import belt.core.CoreProblem;
 import belt.model.deploy.Failure;
 import belt.model.deploy.Report;
+import belt.model.state.OperationRecord;
+import belt.model.state.PreviewRequest;
+import belt.model.state.ProjectPreview;
 import belt.model.state.ProjectPreview.State;
 import belt.operations.Progress;
+import belt.operations.access.api.Apis;
+import belt.operations.access.api.LeaderOperations;
+import belt.operations.access.api.Polling;
+import belt.operations.applications.service.Convergence;
+import belt.operations.applications.service.DeploymentProblem;
+import belt.operations.workspace.invocation.Reporter;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /// Opens, follows and removes previews through changes of the leader. `belt op` lists one while the leader fills or removes it.
 public record PreviewOperations(Apis apis, Polling polling, Convergence convergence, Reporter out)
@@ -62,7 +57,10 @@ public record PreviewOperations(Apis apis, Polling polling, Convergence converge
         Failure failure = preview.failure();
         if (failure != null) {
             progress.failed(opened.stack(), failure.message());
-            convergence.reports().get().requireSuccess(new Report(Report.Stage.FAILED, false, List.of(), failure));
+            convergence
+                    .reports()
+                    .get()
+                    .requireSuccess(new Report(Report.Stage.FAILED, false, List.of(), failure));
         }
         if (preview.isEnding()) {
             throw new BeltException.Conflict(
@@ -90,15 +88,17 @@ public record PreviewOperations(Apis apis, Polling polling, Convergence converge
                     await(
                             opened,
                             "is removed",
-                            each -> each.state() == State.LINGERING || each.state() == State.REMOVED,
+                            each ->
+                                    each.state() == State.LINGERING
+                                            || each.state() == State.REMOVED,
                             progress);
         } catch (BeltException.NotFound _) {
             progress.done(opened.stack(), "removed");
             return List.of();
         }
         progress.done(opened.stack(), describe(preview));
-return preview.notes();
-}
+        return preview.notes();
+    }
 
     private ProjectPreview await(
             PreviewRequest opened,
