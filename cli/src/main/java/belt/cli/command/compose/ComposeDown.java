@@ -27,7 +27,6 @@ import belt.operations.applications.project.ProjectRemoval;
 import belt.operations.applications.project.RemovalScope;
 import belt.operations.applications.service.DeploymentProblem;
 import belt.operations.applications.stack.AnonymousVolumes;
-import belt.operations.applications.stack.EnvironmentLabel;
 import belt.operations.applications.stack.LiveStack;
 import belt.operations.applications.stack.image.TagRecorder;
 import belt.operations.data.DataWiring;
@@ -94,7 +93,6 @@ final class ComposeDown implements Command {
             return undoAdoption(call, name, adopter);
         }
         LiveStack live = LiveStack.of(manager);
-        EnvironmentLabel.requireSelected(live, name, call.io().environment().environmentName());
         Optional<ProjectPreview> preview = manager.projectPreviews().find(name);
         if (preview.isPresent() && call.arguments().isEmpty()) {
             var whole = new PreviewRemoval(call, preview.get());

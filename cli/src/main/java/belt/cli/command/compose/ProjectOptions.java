@@ -4,6 +4,7 @@ import belt.model.state.PreviewRequest;
 
 import belt.cli.command.Call;
 import belt.cli.command.Opt;
+import belt.cli.command.ProjectSelection;
 import belt.cli.command.Spec;
 import belt.client.ClusterClient;
 import belt.client.ServiceSummary;
@@ -18,6 +19,7 @@ import belt.operations.applications.compose.ProjectReader;
 import belt.operations.applications.compose.Reading;
 import belt.operations.applications.compose.StoredNames;
 import belt.operations.applications.project.DeployedProject;
+import belt.operations.applications.stack.EnvironmentLabel;
 import belt.operations.applications.stack.StackSpec;
 import belt.operations.workspace.invocation.Environment;
 import java.nio.file.Path;
@@ -165,11 +167,19 @@ public final class ProjectOptions {
         }
     }
 
-    /// For subcommands that change the project or run something in it.
-    public void requireUnambiguousCluster(Call call) {
+    /// For subcommands that change the project or run something in it. Also refuses a project of another environment.
+    public void requireUnambiguousCluster(Call call) throws InterruptedException {
         ProjectCluster.requireUnambiguous(
                 call,
                 () -> directory(call));
+        // Deployments and stored secrets check the label in the state that they plan with.
+        if (call.spec().name().startsWith("compose ") && !ProjectSelection.deploys(call.spec())) {
+            String project = name(call);
+            EnvironmentLabel.requireSelected(
+                    call.apis().recentManager().services().list(),
+                    project,
+                    call.io().environment().environmentName());
+        }
     }
 
     DeployedProject deployed(Call call) {

@@ -1,12 +1,11 @@
 package belt.cli.command.stack;
 
-import belt.cli.command.Opt;
-import belt.operations.applications.stack.snapshot.SnapshotPlanner;
-
 import belt.cli.command.Call;
 import belt.cli.command.Execution;
 import belt.cli.command.LockedRun;
+import belt.cli.command.Opt;
 import belt.cli.command.PlanReview;
+import belt.cli.command.service.MaintenanceNotice;
 import belt.cli.command.service.RouteReport;
 import belt.cli.term.Interrupts;
 import belt.core.BeltException;
@@ -24,6 +23,7 @@ import belt.operations.applications.service.DeploymentProblem;
 import belt.operations.applications.stack.StackSpec;
 import belt.operations.applications.stack.image.ImageLogins;
 import belt.operations.applications.stack.plan.StackPlan;
+import belt.operations.applications.stack.snapshot.SnapshotPlanner;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.invocation.Risk;
 import belt.operations.workspace.plan.Exclusive;
@@ -37,9 +37,11 @@ import org.jspecify.annotations.Nullable;
 
 /// Prints a deployment and asks its questions, for every command that deploys or rolls back a single stack.
 public final class DeployRun {
-    public static final Opt<Boolean> NO_SNAPSHOT = Opt.flag("--no-snapshot").help("do not copy volumes before a migration or a change of image");
+    public static final Opt<Boolean> NO_SNAPSHOT =
+            Opt.flag("--no-snapshot")
+                    .help("do not copy volumes before a migration or a change of image");
 
-private final Call call;
+    private final Call call;
     private final StackSpec stack;
     private final StackPlan plan;
     private final ImageLogins logins;
@@ -86,6 +88,7 @@ return new DeployRun(call, application.spec(), call.has(NO_SNAPSHOT) || applicat
     int run(UnaryOperator<Execution> questions, Execution.Work afterwards)
             throws InterruptedException {
         var applications = new ApplicationsWiring(call.invocation());
+        MaintenanceNotice.show(call, call.apis().recentManager(), plan.stack());
         Deployment deployment = applications.deployer(logins).check(plan, stack);
 
         // Consent to an unprotected route must not open ports that were left closed.

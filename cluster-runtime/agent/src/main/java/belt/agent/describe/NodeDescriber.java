@@ -12,6 +12,7 @@ import belt.model.MinimumVersion;
 import belt.model.NodeDescription;
 import belt.model.Platform;
 import belt.model.Resources;
+import belt.model.state.Maintenance;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -178,7 +179,7 @@ public final class NodeDescriber {
         if (engine != null) {
             features.add(NodeDescription.IMAGES);
             features.add(NodeDescription.REGISTRY_IMAGES);
-features.add(NodeDescription.SNAPSHOTS);
+            features.add(NodeDescription.SNAPSHOTS);
         }
         if (lacksRestic) {
             features.add(NodeDescription.LACKS_RESTIC);
@@ -190,6 +191,7 @@ features.add(NodeDescription.SNAPSHOTS);
         return Stream.of(
                         MinimumVersion.FEATURES,
                         List.of(NodeDescription.KERNEL_SETTINGS),
+                        List.of(Maintenance.FEATURE),
                         List.of(NodeDescription.HANDOVERS),
                         List.of(NodeDescription.UPGRADES),
                         List.of(features),

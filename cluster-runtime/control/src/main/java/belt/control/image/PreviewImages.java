@@ -1,24 +1,33 @@
 package belt.control.image;
 
-import java.util.Collection;
 import belt.api.ImageMessage;
 import belt.control.slot.ImagePreparer;
 import belt.model.ImageStatus;
 import belt.model.ImageSummary;
-import java.time.Instant;
-import org.jspecify.annotations.Nullable;
-import belt.model.state.ProjectPreview;
-import java.util.Set;
-
 import belt.model.image.ClusterImage;
+import belt.model.state.ProjectPreview;
 import belt.store.View;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.Collection;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// Has the nodes delete the images that were built or uploaded for a preview that has ended, and that nothing else uses or names. For one thread.
-record PreviewImages(View view, Collection<ImageHolder> holders, ImageCatalog catalog) {
+record PreviewImages(
+        View view,
+        Collection<ImageHolder> holders,
+        List<ImageStatus> images,
+        Set<String> references) {
     /// Names are dated by the manager that gave them, whose clock may be behind the leader's.
     private static final Duration CLOCK_TOLERANCE = Duration.ofSeconds(5);
+
+    static PreviewImages of(View view, Collection<ImageHolder> holders, ImageCatalog catalog) {
+        return new PreviewImages(view, holders, catalog.list(), catalog.references());
+    }
 
     /// @param kept loses the digests of the images that are to go
     /// @return whether no connected node has anything left to delete
@@ -27,12 +36,13 @@ record PreviewImages(View view, Collection<ImageHolder> holders, ImageCatalog ca
         if (ended == null || preview.times().seeded() == null) {
             return true;
         }
-        List<ClusterImage> used =
+        // Its names and its digests.
+        Set<String> used =
                 preview.holdings().images().stream()
-                        .flatMap(each -> ClusterImage.find(each).stream())
-                        .toList();
+                        .flatMap(reference -> Stream.of(reference.split("@", -1)))
+                        .collect(Collectors.toSet());
         boolean done = true;
-        for (ImageStatus status : catalog.list()) {
+        for (ImageStatus status : images) {
             String digest = status.image().digest();
             List<ImageSummary.Tag> tags = status.image().tags();
             List<String> names =
@@ -40,7 +50,7 @@ record PreviewImages(View view, Collection<ImageHolder> holders, ImageCatalog ca
                             .filter(tag -> isOwn(preview, used, tag, ended))
                             .map(ImageSummary.Tag::name)
                             .toList();
-            if (names.isEmpty() && used.stream().noneMatch(each -> each.digest().equals(digest))) {
+            if (names.isEmpty() && !used.contains(digest)) {
                 continue;
             }
             boolean whole = names.size() == tags.size() && status.services().isEmpty();
@@ -56,15 +66,15 @@ record PreviewImages(View view, Collection<ImageHolder> holders, ImageCatalog ca
 
     /// Only a build can be repeated, so an image that was pushed is never a preview's.
     private boolean isOwn(
-            ProjectPreview preview, List<ClusterImage> used, ImageSummary.Tag tag, Instant ended) {
-        ClusterImage image = ClusterImage.find(tag.name()).filter(ClusterImage::isBuild).orElse(null);
-        return image != null
-                && (image.repository().startsWith(preview.stack() + "_")
-                        || used.stream().anyMatch(each -> each.name().equals(tag.name())))
-                && tag.given().plus(CLOCK_TOLERANCE).isAfter(preview.times().opened())
+            ProjectPreview preview, Set<String> used, ImageSummary.Tag tag, Instant ended) {
+        String name = tag.name();
+        return tag.given().plus(CLOCK_TOLERANCE).isAfter(preview.times().opened())
                 && (preview.state() != ProjectPreview.State.REMOVED || !tag.given().isAfter(ended))
-                && catalog.references().stream()
-                        .noneMatch(reference -> (reference + "@").startsWith(tag.name() + "@"));
+                && (used.contains(name)
+                        || name.startsWith(ClusterImage.HOST + "/" + preview.stack() + "_"))
+                && ClusterImage.find(name).filter(ClusterImage::isBuild).isPresent()
+                && references.stream()
+                        .noneMatch(reference -> (reference + "@").startsWith(name + "@"));
     }
 
     /// @return whether the node has nothing to do

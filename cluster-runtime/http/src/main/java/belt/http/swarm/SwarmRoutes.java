@@ -1,8 +1,5 @@
 package belt.http.swarm;
 
-import belt.http.swarm.service.ProjectPreviewsApi;
-
-import belt.http.swarm.service.SnapshotCostsApi;
 import belt.core.LoopWork;
 import belt.http.relay.Engine;
 import belt.http.relay.LeaderForwarder;
@@ -53,9 +50,11 @@ import belt.http.swarm.service.DeploymentsApi;
 import belt.http.swarm.service.FilesApi;
 import belt.http.swarm.service.HandoversApi;
 import belt.http.swarm.service.PlacementApi;
+import belt.http.swarm.service.ProjectPreviewsApi;
 import belt.http.swarm.service.RandomName;
 import belt.http.swarm.service.RouteProbeApi;
 import belt.http.swarm.service.ServicesApi;
+import belt.http.swarm.service.SnapshotCostsApi;
 import belt.http.swarm.service.TaskForwardApi;
 import belt.http.swarm.service.TasksApi;
 import belt.http.swarm.service.UsageApi;
@@ -115,7 +114,7 @@ public final class SwarmRoutes {
         new UpgradesApi(gate).addTo(router);
         new ServicesApi(gate, new RandomName(new SecureRandom())).addTo(router);
         new DeploymentsApi(gate).addTo(router);
-new SnapshotCostsApi(gate).addTo(router);
+        new SnapshotCostsApi(gate).addTo(router);
         new TasksApi(gate).addTo(router);
         new TaskForwardApi(local).addTo(router);
         new NodeRelayApi(gate).addTo(router);
@@ -141,7 +140,7 @@ new SnapshotCostsApi(gate).addTo(router);
         new ClusterUsageApi(gate).addTo(router);
         new ClaimsApi(gate).addTo(router);
         new HandoversApi(gate).addTo(router);
-new ProjectPreviewsApi(gate).addTo(router);
+        new ProjectPreviewsApi(gate).addTo(router);
         new VolumeBackupsApi(gate).addTo(router);
         new HistoryApi(gate).addTo(router);
         new ProblemsApi(gate).addTo(router);

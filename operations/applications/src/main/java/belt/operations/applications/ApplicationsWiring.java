@@ -1,7 +1,5 @@
 package belt.operations.applications;
 
-import belt.operations.applications.deploy.PreviewOperations;
-
 import belt.client.ClusterClient;
 import belt.core.Secret;
 import belt.model.ServiceSpec;
@@ -14,6 +12,7 @@ import belt.operations.applications.deploy.DeploymentOperations;
 import belt.operations.applications.deploy.DeploymentPorts;
 import belt.operations.applications.deploy.DeploymentWait;
 import belt.operations.applications.deploy.PortRules;
+import belt.operations.applications.deploy.PreviewOperations;
 import belt.operations.applications.deploy.RecoveryCheck;
 import belt.operations.applications.image.ImageBuilds;
 import belt.operations.applications.image.ImageDelivery;
@@ -24,6 +23,7 @@ import belt.operations.applications.project.DeployedProject;
 import belt.operations.applications.relocation.ClaimReassigner;
 import belt.operations.applications.service.Convergence;
 import belt.operations.applications.service.LeaderReports;
+import belt.operations.applications.service.MaintenanceSwitch;
 import belt.operations.applications.service.ServedPorts;
 import belt.operations.applications.stack.StackSpec;
 import belt.operations.applications.stack.image.ImageLogins;
@@ -67,6 +67,10 @@ public final class ApplicationsWiring {
 
     public PreviewOperations previewOperations() {
         return new PreviewOperations(access.apis(), access.polling(), convergence(), context.out());
+    }
+
+    public MaintenanceSwitch maintenanceSwitch() {
+        return new MaintenanceSwitch(access.apis(), access.polling(), context.out());
     }
 
     public ClaimReassigner claimReassigner() {
