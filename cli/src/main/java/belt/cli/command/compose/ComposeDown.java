@@ -1,6 +1,6 @@
 package belt.cli.command.compose;
 
-import belt.cli.command.stack.PreviewRemoval;
+import belt.cli.command.stack.PreviewDown;
 import belt.model.state.ProjectPreview;
 
 import belt.cli.command.Call;
@@ -95,7 +95,7 @@ final class ComposeDown implements Command {
         LiveStack live = LiveStack.of(manager);
         Optional<ProjectPreview> preview = manager.projectPreviews().find(name);
         if (preview.isPresent() && call.arguments().isEmpty()) {
-            var whole = new PreviewRemoval(call, preview.get());
+            var whole = new PreviewDown(call, preview.get());
             return Execution.of(call, whole.planned()).namingCluster().showing(call.out()::applied).run(whole::execute);
         }
         Optional<StackReleases> releases = manager.resources().find(StackReleases.KIND, name);

@@ -89,7 +89,7 @@ final class ComposeUp implements Command {
         }
         Execution.Work deployment = () -> DeployRun.replanning(call, () -> deploy(limited));
         return preview.previews(call)
-                ? new PreviewRun(limited, project, preview, () -> plan(limited)).run(deployment)
+                ? new PreviewUp(limited, project, preview, () -> plan(limited)).run(deployment)
                 : deployment.run();
     }
 
@@ -144,7 +144,7 @@ final class ComposeUp implements Command {
             if (!isDetached(call)) {
                 return foreground.run(call, project, plan.named(), start);
             }
-            call.out().next(project.findPreview().map(each -> "belt compose -p " + each.stack() + " ps").orElse("belt compose ps"));
+            call.out().next(project.findPreview().map(each -> "belt compose ps -p " + each.stack()).orElse("belt compose ps"));
             return Exit.DONE;
         });
     }

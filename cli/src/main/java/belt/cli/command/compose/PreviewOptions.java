@@ -134,7 +134,7 @@ final class PreviewOptions {
                             PreviewProblem.OTHER_DATA,
                             "preview %s was created %s, so it cannot get the data of %s"
                                     .formatted(existing.stack(), existing.request().data() ? "with the data of " + existing.source() : "empty", source.get()))
-                    .withRemedy("belt compose -p " + existing.stack() + " down");
+                    .withRemedy("belt compose down -p " + existing.stack());
         }
         Duration left = Duration.between(call.io().clock().instant(), existing.expiresAt());
         Duration first = existing.request().lifetime();

@@ -70,9 +70,9 @@ final class RehearsalRun {
     int run() throws InterruptedException {
         try {
             EnvironmentLabel.requireSelected(LiveStack.of(call.apis().manager().client()), request.source(), call.io().environment().environmentName());
-            UpPlan first = PreviewRun.planNew(call, project, request, planner);
+            UpPlan first = PreviewUp.planNew(call, project, request, planner);
             requireTestService(first.application().spec());
-            return PreviewRun.opening(call, request, first).run(() -> rehearse(first));
+            return PreviewUp.opening(call, request, first).run(() -> rehearse(first));
         } catch (BeltException.OperationFailed | BeltException.StillRunning e) {
             throw e.code() == PreviewProblem.RELEASE_FAILED ? e : noVerdict(String.valueOf(e.getMessage()), e.detail().orElse(""));
         }

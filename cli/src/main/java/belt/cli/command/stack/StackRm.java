@@ -34,8 +34,8 @@ final class StackRm implements Command {
         LiveStack live = LiveStack.of(client);
 
         List<StackPlan> plans = new ArrayList<>();
-        List<PreviewRemoval> previews =
-                client.projectPreviews().list().stream().filter(each -> call.arguments().contains(each.stack())).map(each -> new PreviewRemoval(call, each)).toList();
+        List<PreviewDown> previews =
+                client.projectPreviews().list().stream().filter(each -> call.arguments().contains(each.stack())).map(each -> new PreviewDown(call, each)).toList();
         for (String name : call.arguments()) {
             StackEnvironment.requireSelected(call, live.services(), name);
             if (previews.stream().anyMatch(each -> each.preview().stack().equals(name))) {
@@ -62,7 +62,7 @@ final class StackRm implements Command {
                         call.out()
                                 .result(Result.of("stack", plan.stack(), "removed"), plan.stack());
                     }
-                    for (PreviewRemoval each : previews) {
+                    for (PreviewDown each : previews) {
                         each.execute();
                         String name = each.preview().stack();
                         call.out().result(Result.of("stack", name, "removed"), name);

@@ -19,7 +19,7 @@ import belt.operations.applications.stack.StackNames;
 import java.util.stream.Stream;
 
 /// `compose up --preview`: opens or extends a preview, and then deploys to it as to any project.
-record PreviewRun(Call call, ProjectOptions project, PreviewOptions options, UpPlan.Planner planner) {
+record PreviewUp(Call call, ProjectOptions project, PreviewOptions options, UpPlan.Planner planner) {
     /// @param deployment runs when the preview takes deployments
     int run(Execution.Work deployment) throws InterruptedException {
         String name = project.name(call);
@@ -65,7 +65,7 @@ record PreviewRun(Call call, ProjectOptions project, PreviewOptions options, UpP
             scope.interruptible(true);
             return new ApplicationsWiring(call.invocation()).previewOperations().awaitReady(request, progress);
         } catch (BeltException.OperationFailed e) {
-            throw e.withRemedy("belt compose -p " + request.stack() + " down");
+            throw e.withRemedy("belt compose down -p " + request.stack());
         }
     }
 

@@ -9,7 +9,7 @@ import belt.operations.Progress;
 import belt.model.state.ProjectPreview;
 
 /// Removes a whole preview ahead of its expiry. Its data was never meant to last, so that needs no consent.
-public record PreviewRemoval(Call call, ProjectPreview preview) {
+public record PreviewDown(Call call, ProjectPreview preview) {
     public PlannedChange planned() {
         return PlannedChange.remove("preview", preview.stack(), Phrase.note("with its data"));
     }
