@@ -4,7 +4,6 @@ import belt.core.BeltException;
 import belt.model.deploy.request.DeploymentRequest;
 import belt.model.image.FileIndex;
 import belt.model.setting.RunState;
-import belt.model.state.ProjectPreview;
 import java.lang.reflect.RecordComponent;
 import java.util.Arrays;
 import java.util.List;
@@ -18,6 +17,9 @@ import org.jspecify.annotations.Nullable;
 public final class ContainerFeatures {
     /// All components after `privileges`, which is the last one that daemons support without reporting it.
     public static final ContainerFeatures CURRENT = new ContainerFeatures("privileges");
+
+    /// The feature of a manager that enforces the rules of previews, and of a node that deletes their volumes and images.
+    public static final String PREVIEWS = "project-previews";
 
     private final List<RecordComponent> components;
     private final ContainerSpec unset = ContainerSpec.builder().build();
@@ -40,7 +42,7 @@ public final class ContainerFeatures {
                         Stream.of(
                                 RunState.FEATURE,
                                 FileIndex.FEATURE,
-                                ProjectPreview.FEATURE,
+                                PREVIEWS,
                                 SecretReferences.FEATURE,
                                 DeploymentRequest.FEATURE))
                 .toList();

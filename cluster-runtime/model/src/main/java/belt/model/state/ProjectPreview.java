@@ -2,6 +2,7 @@ package belt.model.state;
 
 import belt.core.Durations;
 import belt.core.Sha256;
+import belt.model.ContainerFeatures;
 import belt.model.Node;
 import belt.model.NodeId;
 import belt.model.ResourceAccess;
@@ -36,9 +37,6 @@ public record ProjectPreview(
                     "project-preview",
                     ProjectPreview.class,
                     ResourceAccess.of(ResourceAccess.Level.READ, ResourceAccess.Level.LEADER));
-
-    /// The feature of a manager that enforces the rules of previews, and of a node that deletes their volumes and images.
-    public static final String FEATURE = "project-previews";
 
     /// The first part of the IDs in `belt op`.
     public static final String OPERATION = "preview";
@@ -227,7 +225,7 @@ public record ProjectPreview(
     }
 
     public static boolean isKnownTo(Node node) {
-        return node.description().features().contains(FEATURE);
+        return node.description().features().contains(ContainerFeatures.PREVIEWS);
     }
 
     /// Why no preview can live that long.
