@@ -1,46 +1,44 @@
 package belt.cli;
 
-import belt.core.testkit.Needs;
-import belt.daemon.testkit.FakeMachine;
+import static org.assertj.core.api.Assertions.assertThat;
 
-import belt.daemon.testkit.Await;
-import java.util.Base64;
+import belt.cli.command.Tree;
+import belt.cli.fake.ServedCluster;
+import belt.cli.term.Interrupts;
+import belt.cli.term.Signal;
 import belt.client.ClusterClient;
-import java.util.stream.Collectors;
+import belt.client.ServiceSummary;
+import belt.core.codec.RecordCodec;
+import belt.core.json.JsonObject;
+import belt.core.testkit.Needs;
+import belt.daemon.testkit.Await;
+import belt.daemon.testkit.FakeMachine;
+import belt.daemon.testkit.FakeTask;
+import belt.daemon.testkit.FakeTasks;
+import belt.daemon.testkit.TestCluster;
+import belt.http.server.Exchange;
+import belt.model.ServiceSpec;
+import belt.model.TypedResource;
+import belt.model.route.Route;
+import belt.model.state.PreviewRequest;
+import belt.model.state.ProjectPreview;
+import belt.model.state.ProjectPreview.Seed;
+import belt.model.state.StackReleases;
+import belt.model.state.StoredSecret;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Instant;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
-import belt.daemon.testkit.FakeTask;
-import belt.daemon.testkit.FakeTasks;
-import java.nio.file.Files;
-import java.io.IOException;
-import java.time.Instant;
-import belt.cli.term.Interrupts;
-import belt.core.json.JsonObject;
-import java.util.List;
-import java.util.Map;
-import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
-import belt.model.state.PreviewRequest;
-import belt.model.state.ProjectPreview;
-import belt.model.ServiceSpec;
-import belt.client.ServiceSummary;
-import belt.cli.term.Signal;
-import belt.model.state.StackReleases;
-import java.nio.charset.StandardCharsets;
-import belt.model.state.StoredSecret;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import belt.daemon.testkit.TestCluster;
-import belt.cli.command.Tree;
-import belt.model.TypedResource;
-
-import belt.model.route.Route;
-import static org.assertj.core.api.Assertions.assertThat;
-
-import belt.cli.fake.ServedCluster;
-import belt.core.codec.RecordCodec;
-import belt.http.server.Exchange;
-import belt.model.state.ProjectPreview.Seed;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -57,7 +55,7 @@ class PreviewCommandsTest {
             services:
               web:
                 image: belt.internal/app:1
-                command: [%1$s]
+                command: [RELEASE]
                 environment: {SITE: "${BELT_PREVIEW_PREFIX:-}shop.test", TOKEN: "${TOKEN:?}"}
                 ports: ["8080:81"]
                 volumes: ["./uploads:/uploads"]
@@ -65,7 +63,7 @@ class PreviewCommandsTest {
                 depends_on: {migrate: {condition: service_completed_successfully}}
                 deploy: {update_config: {monitor: 1ms}}
                 x-belt: {routes: [{host: shop.test, https: false}]}
-              migrate: {image: belt.internal/app:1, command: [%1$s], depends_on: [db]}
+              migrate: {image: belt.internal/app:1, command: [RELEASE], depends_on: [db]}
               db: {image: belt.internal/app:1, volumes: ["rows:/rows"], deploy: {update_config: {monitor: 1ms}}}
             volumes:
               rows: {x-belt: {backup: {repository: /backups, password: restic}}}
@@ -86,22 +84,46 @@ class PreviewCommandsTest {
 
     @BeforeEach
     void begin() throws IOException {
-        world = ServedWorld.in(folder, 1, ServedCluster.settings().machines(FakeMachine::keepingImages).apis(api -> exchange -> {
-            if (!answer(exchange)) {
-                api.answer(exchange);
-            }
-        }));
+        world =
+                ServedWorld.in(
+                        folder,
+                        1,
+                        ServedCluster.settings()
+                                .machines(FakeMachine::keepingImages)
+                                .apis(api ->
+                                        exchange -> {
+                                            if (!answer(exchange)) {
+                                                api.answer(exchange);
+                                            }
+                                        }));
         run = world.run();
         run.env.put("BELT_TIMEOUT", "1m");
         nodes = world.served().nodes();
-        nodes.tasks().exit(task -> task.spec().job() && task.spec().container().args().contains("bad"), 1);
-        nodes.tasks().exit(task -> task.spec().name().endsWith("_migrate") && !task.spec().container().args().contains("slow"), 0);
-        seeds.add(new Seed("rows", "shop_rows", "aaaa1111", Instant.now().minusSeconds(7200), "", "", List.of(), true));
+        nodes.tasks()
+                .exit(
+                        task -> task.spec().job() && task.spec().container().args().contains("bad"),
+                        1);
+        nodes.tasks()
+                .exit(
+                        task ->
+                                task.spec().name().endsWith("_migrate")
+                                        && !task.spec().container().args().contains("slow"),
+                        0);
+        seeds.add(
+                new Seed(
+                        "rows",
+                        "shop_rows",
+                        "aaaa1111",
+                        Instant.now().minusSeconds(7200),
+                        "",
+                        "",
+                        List.of(),
+                        true));
         write("first");
         Files.writeString(Files.createDirectory(folder.resolve("uploads")).resolve("logo"), "logo");
         Files.writeString(folder.resolve("values"), "TOKEN=production\nRESTIC=backups\n");
         world.push(folder, "app:1", "null");
-belt(0, "secret import -y values");
+        belt(0, "secret import -y values");
         belt(0, "compose up -d");
     }
 
@@ -111,7 +133,7 @@ belt(0, "secret import -y values");
     }
 
     private void write(String release) throws IOException {
-        Files.writeString(folder.resolve("compose.yaml"), FILE.formatted(release));
+        Files.writeString(folder.resolve("compose.yaml"), FILE.replace("RELEASE", release));
     }
 
     private String belt(int exit, String line) {
@@ -126,11 +148,23 @@ belt(0, "secret import -y values");
                 return false;
             }
             withData.put(sent.id(), sent);
-            nodes.api().projectPreviews().open(new PreviewRequest(sent.id(), sent.stack(), sent.source(), sent.closed(), false, sent.release(), sent.lifetime(), sent.limit()));
+            nodes.api()
+                    .projectPreviews()
+                    .open(
+                            new PreviewRequest(
+                                    sent.id(),
+                                    sent.stack(),
+                                    sent.source(),
+                                    sent.closed(),
+                                    false,
+                                    sent.release(),
+                                    sent.lifetime(),
+                                    sent.limit()));
             exchange.empty(204);
             return true;
         }
-        if (!exchange.path().endsWith("/resources/project-preview") || exchange.rawQuery().endsWith("=shop-")) {
+        if (!exchange.path().endsWith("/resources/project-preview")
+                || exchange.rawQuery().endsWith("=shop-")) {
             return false;
         }
         String list = stored().map(this::json).collect(Collectors.joining(",", "[", "]"));
@@ -143,15 +177,30 @@ belt(0, "secret import -y values");
     }
 
     private Stream<ProjectPreview> stored() {
-        return nodes.api().resources().list(ProjectPreview.KIND, "shop-").stream().map(TypedResource::value);
+        return nodes.api().resources().list(ProjectPreview.KIND, "shop-").stream()
+                .map(TypedResource::value);
     }
 
     private String json(ProjectPreview stored) {
         PreviewRequest request = withData.getOrDefault(stored.request().id(), stored.request());
-        var shown = new ProjectPreview(request, stored.origin(), stored.state(), stored.times(), stored.failure(), request.data() ? seeds : List.of(), stored.notes(), stored.holdings());
+        var shown =
+                new ProjectPreview(
+                        request,
+                        stored.origin(),
+                        stored.state(),
+                        stored.times(),
+                        stored.failure(),
+                        request.data() ? seeds : List.of(),
+                        stored.notes(),
+                        stored.holdings());
         return """
-                {"Name":"%s","Version":1,"CreatedAt":"2026-05-04T10:00:00Z","UpdatedAt":"2026-05-04T10:00:00Z","Payload":"%s"}
-                """.formatted(shown.stack(), Base64.getEncoder().encodeToString(RecordCodec.of(ProjectPreview.class).encode(shown)));
+        {"Name":"%s","Version":1,"CreatedAt":"2026-05-04T10:00:00Z","UpdatedAt":"2026-05-04T10:00:00Z","Payload":"%s"}
+        """
+                .formatted(
+                        shown.stack(),
+                        Base64.getEncoder()
+                                .encodeToString(
+                                        RecordCodec.of(ProjectPreview.class).encode(shown)));
     }
 
     private ServiceSpec spec(String service) {
@@ -161,13 +210,18 @@ belt(0, "secret import -y values");
     private List<Object> production() {
         ClusterClient api = nodes.api();
         return List.of(
-                api.services().list().stream().map(ServiceSummary::spec).filter(spec -> spec.project().equals("shop")).toList(),
+                api.services().list().stream()
+                        .map(ServiceSummary::spec)
+                        .filter(spec -> spec.project().equals("shop"))
+                        .toList(),
                 api.resources().find(StackReleases.KIND, "shop"),
                 api.resources().list(StoredSecret.KIND, StoredSecret.prefix("shop")));
     }
 
     private void awaitNoPreview() {
-        Await.until("the previews are removed", () -> stored().allMatch(each -> each.state() == ProjectPreview.State.REMOVED));
+        Await.until(
+                "the previews are removed",
+                () -> stored().allMatch(each -> each.state() == ProjectPreview.State.REMOVED));
         assertThat(belt(0, "stack ls -q")).isEqualTo("shop\n");
     }
 
@@ -183,28 +237,45 @@ belt(0, "secret import -y values");
     }
 
     private void badRequestsChangeNothing() {
-        for (String options : List.of("--data-from shop", "--expires 1h", "--test=web", "--preview=a --rehearse", "--preview=a --expires 31d", "--preview=/")) {
+        for (String options :
+                List.of(
+                        "--data-from shop",
+                        "--expires 1h",
+                        "--test=web",
+                        "--preview=a --rehearse",
+                        "--preview=a --expires 31d",
+                        "--preview=/")) {
             belt(2, "compose up " + options);
         }
         belt(5, "compose up --preview=a --data-from shpo");
         assertThat(belt(0, "compose up --preview=a --data-from shop --dry-run"))
-                .contains("+ preview shop-a  closed, with the data of shop, expires in 3d", "+ service shop-a_web", "shop-a_web  the published port 81", "the backup of")
+                .contains(
+                        "+ preview shop-a  closed, with the data of shop, expires in 3d",
+                        "+ service shop-a_web",
+                        "shop-a_web  the published port 81",
+                        "the backup of")
                 .doesNotContain("password");
         assertThat(stored()).isEmpty();
     }
 
     private void anEmptyPreviewNeedsItsOwnSecrets() throws IOException {
-        assertThat(belt(2, "compose up --preview=Fix/Cart")).contains("needs its own values for TOKEN").doesNotContain("RESTIC");
+        assertThat(belt(2, "compose up --preview=Fix/Cart"))
+                .contains("needs its own values for TOKEN")
+                .doesNotContain("RESTIC");
         run.env.put("TOKEN", "own");
         belt(0, "compose up --preview=Fix/Cart --expires 2h");
-        assertThat(spec("shop-fix-cart_web").env()).containsExactly("SITE=shop-fix-cart.preview.shop.test", "TOKEN=own");
-        assertThat(belt(0, "stack ls")).containsPattern("shop-fix-cart\t3\twithout data, expires in 1h59m");
+        assertThat(spec("shop-fix-cart_web").env())
+                .containsExactly("SITE=shop-fix-cart.preview.shop.test", "TOKEN=own");
+        assertThat(belt(0, "stack ls"))
+                .containsPattern("shop-fix-cart\t3\twithout data, expires in 1h59m");
         belt(6, "compose up --preview=fix-cart --data-from shop");
 
         write("second");
         belt(0, "compose -p shop-fix-cart up -d");
         assertThat(spec("shop-fix-cart_web").container().args()).containsExactly("second");
-        assertThat(spec("shop-fix-cart_web").routes()).extracting(Route::host).containsExactly("shop-fix-cart.preview.shop.test");
+        assertThat(spec("shop-fix-cart_web").routes())
+                .extracting(Route::host)
+                .containsExactly("shop-fix-cart.preview.shop.test");
         belt(0, "compose up --preview=fix-cart --expires 5d");
         assertThat(belt(0, "stack ls")).contains("expires in 4d23h");
         assertThat(belt(0, "compose -p shop-fix-cart ps --services")).contains("web");
@@ -215,16 +286,25 @@ belt(0, "secret import -y values");
     private void aPreviewWithDataHasALogin() throws IOException {
         String printed = belt(0, "compose up --preview=copy --data-from shop");
         Path file = Path.of(printed.replaceFirst("(?s).*the login in ([^;]+);.*", "$1"));
-        assertThat(Files.getPosixFilePermissions(file)).isEqualTo(PosixFilePermissions.fromString("rw-------"));
-        assertThat(printed + belt(0, "history -o json")).contains("shop_rows is 2h").doesNotContain(Files.readString(file).strip().substring("preview:".length()));
-        assertThat(nodes.tasks().running()).filteredOn(FakeTask.ofService("shop-copy_web")).singleElement().satisfies(task -> assertThat(task.container().env()).contains("TOKEN=production"));
+        assertThat(Files.getPosixFilePermissions(file))
+                .isEqualTo(PosixFilePermissions.fromString("rw-------"));
+        assertThat(printed + belt(0, "history -o json"))
+                .contains("shop_rows is 2h")
+                .doesNotContain(Files.readString(file).strip().substring("preview:".length()));
+        assertThat(nodes.tasks().running())
+                .filteredOn(FakeTask.ofService("shop-copy_web"))
+                .singleElement()
+                .satisfies(task -> assertThat(task.container().env()).contains("TOKEN=production"));
 
         Map<String, String> labels = spec("shop-copy_web").labels();
         assertThat(belt(0, "compose up --preview=copy")).doesNotContain("the login in");
-        assertThat(spec("shop-copy_web").labels()).containsEntry("belt.route.1.basic_auth", "shop-copy_preview-login").isEqualTo(labels);
+        assertThat(spec("shop-copy_web").labels())
+                .containsEntry("belt.route.1.basic_auth", "shop-copy_preview-login")
+                .isEqualTo(labels);
         run.env.put("BELT_PREVIEW_PASSWORD", "a-long-example");
         belt(0, "compose up --preview=copy");
-        assertThat(spec("shop-copy_web").labels()).containsEntry("belt.route.1.basic_auth", "shop-copy_preview-login.v2");
+        assertThat(spec("shop-copy_web").labels())
+                .containsEntry("belt.route.1.basic_auth", "shop-copy_preview-login.v2");
         belt(0, "stack rm shop-copy");
     }
 
@@ -242,9 +322,12 @@ belt(0, "secret import -y values");
                           far: {cluster: far}
                         """);
         belt(10, "-e production compose up --preview=staging");
-        assertThat(belt(2, "-e staging compose up --preview=x --data-from far")).contains("environment far is on cluster far", "belt -e far compose up --preview");
-        assertThat(belt(0, "-e staging compose up --preview=x --data-from production")).contains("with the data of shop,");
-        assertThat(spec("shop-staging-x_web").env()).contains("SITE=shop-staging-x.preview.shop.test");
+        assertThat(belt(2, "-e staging compose up --preview=x --data-from far"))
+                .contains("environment far is on cluster far", "belt -e far compose up --preview");
+        assertThat(belt(0, "-e staging compose up --preview=x --data-from production"))
+                .contains("with the data of shop,");
+        assertThat(spec("shop-staging-x_web").env())
+                .contains("SITE=shop-staging-x.preview.shop.test");
         belt(10, "-e production compose -p shop-staging-x down");
         assertThat(belt(0, "-e staging compose -p shop-staging-x logs db")).contains("world");
         belt(0, "-e staging compose -p shop-staging-x down");
@@ -254,8 +337,13 @@ belt(0, "secret import -y values");
     @Test
     void theBranchNamesThePreview() throws Exception {
         Needs.program("git", "git");
-        assertThat(new ProcessBuilder("git", "init", "-q", "-b", "Fix/Cart", folder.toString()).start().waitFor()).isZero();
-        assertThat(belt(0, "compose up --preview --data-from shop --dry-run")).contains("+ preview shop-fix-cart ");
+        assertThat(
+                        new ProcessBuilder("git", "init", "-q", "-b", "Fix/Cart", folder.toString())
+                                .start()
+                                .waitFor())
+                .isZero();
+        assertThat(belt(0, "compose up --preview --data-from shop --dry-run"))
+                .contains("+ preview shop-fix-cart ");
         Files.writeString(folder.resolve(".git/HEAD"), "1".repeat(40));
         assertThat(belt(2, "compose up --preview")).contains("is not on a Git branch");
     }
@@ -266,20 +354,29 @@ belt(0, "secret import -y values");
         BeltRun owner = run;
         run = world.pipeline(folder, "deploy");
         write("second");
-        assertThat(belt(0, "compose up --rehearse --dry-run")).contains("± rehearsal shop-rehearsal-");
+        assertThat(belt(0, "compose up --rehearse --dry-run"))
+                .contains("± rehearsal shop-rehearsal-");
         assertThat(belt(0, "compose up --rehearse"))
-                .containsPattern("restore\tok\t.*shop_rows is 2h.*\ncurrent release\tok.*\njob migrate\tok.*\nnew release\tok.*\ntotal\tok")
+                .containsPattern(
+                        "restore\tok\t.*shop_rows is 2h.*\ncurrent release\tok.*\njob migrate\tok.*\nnew release\tok.*\ntotal\tok")
                 .as("an unchanged database keeps running")
                 .doesNotContainPattern("~ service \\S+_db");
 
         write("bad");
-        assertThat(belt(1, "compose up --rehearse")).contains("job migrate\tfailed", "migrate | world", "stack.rehearsal-failed");
+        assertThat(belt(1, "compose up --rehearse"))
+                .contains("job migrate\tfailed", "migrate | world", "stack.rehearsal-failed");
 
         write("second");
         seeds.add(Seed.empty("cache", "shop_cache", "shop_cache has no backup"));
         assertThat(belt(6, "compose up --rehearse")).contains("--allow-empty shop_cache");
-        FakeTasks.Rule broken = nodes.tasks().fail(FakeTasks.Step.PREPARE, task -> task.spec().name().contains("rehearsal"), "no space left");
-        assertThat(belt(6, "compose up --rehearse --allow-empty shop_cache")).contains("no space left");
+        FakeTasks.Rule broken =
+                nodes.tasks()
+                        .fail(
+                                FakeTasks.Step.PREPARE,
+                                task -> task.spec().name().contains("rehearsal"),
+                                "no space left");
+        assertThat(belt(6, "compose up --rehearse --allow-empty shop_cache"))
+                .contains("no space left");
         broken.lift();
 
         interruptAMigration();
@@ -292,10 +389,20 @@ belt(0, "secret import -y values");
         write("slow");
         var interrupts = new CompletableFuture<Interrupts>();
         run.tree = new Tree(List.of(new Interruption.Tapped(run.tree, interrupts)));
-        CompletableFuture<Integer> exit = CompletableFuture.supplyAsync(() -> run.run("compose", "up", "--rehearse", "--allow-empty", "shop_cache"));
-        Await.until("the migration runs", () -> nodes.tasks().running().stream().anyMatch(task -> task.spec().job() && task.spec().container().args().contains("slow")));
+        CompletableFuture<Integer> exit =
+                CompletableFuture.supplyAsync(() ->
+                        run.run("compose", "up", "--rehearse", "--allow-empty", "shop_cache"));
+        Await.until(
+                "the migration runs",
+                () ->
+                        nodes.tasks().running().stream()
+                                .anyMatch(task ->
+                                        task.spec().job()
+                                                && task.spec()
+                                                        .container()
+                                                        .args()
+                                                        .contains("slow")));
         Signal.ctrlC(interrupts.join());
         assertThat(exit.get()).as(run.err).isEqualTo(130);
-        
     }
 }

@@ -106,7 +106,9 @@ public final class EnvironmentSelection {
 
     /// One of the environments that the cluster file declares, whichever is selected.
     public static Optional<FileInstance> findEnvironment(Call call, String name) {
-        return findDeclaring(call).filter(file -> file.environments().contains(name)).map(file -> file.instance(name));
+        return findDeclaring(call)
+                .filter(file -> file.environments().contains(name))
+                .map(file -> file.instance(name));
     }
 
     /// The environment that `--environment` names, or the only one on the cluster that `--context` names.

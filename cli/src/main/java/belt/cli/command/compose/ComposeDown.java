@@ -1,8 +1,5 @@
 package belt.cli.command.compose;
 
-import belt.cli.command.stack.PreviewDown;
-import belt.model.state.ProjectPreview;
-
 import belt.cli.command.Call;
 import belt.cli.command.Command;
 import belt.cli.command.DeletedData;
@@ -10,6 +7,7 @@ import belt.cli.command.Execution;
 import belt.cli.command.Globals;
 import belt.cli.command.Opt;
 import belt.cli.command.Spec;
+import belt.cli.command.stack.PreviewDown;
 import belt.cli.command.stack.RemovalRun;
 import belt.client.ClusterClient;
 import belt.client.ServiceSummary;
@@ -18,6 +16,7 @@ import belt.model.LocalVolume;
 import belt.model.ProjectMount;
 import belt.model.ServiceSpec;
 import belt.model.image.ClusterImage;
+import belt.model.state.ProjectPreview;
 import belt.model.state.StackReleases;
 import belt.operations.applications.ApplicationsWiring;
 import belt.operations.applications.adoption.Adopter;
@@ -96,7 +95,10 @@ final class ComposeDown implements Command {
         Optional<ProjectPreview> preview = manager.projectPreviews().find(name);
         if (preview.isPresent() && call.arguments().isEmpty()) {
             var whole = new PreviewDown(call, preview.get());
-            return Execution.of(call, whole.planned()).namingCluster().showing(call.out()::applied).run(whole::execute);
+            return Execution.of(call, whole.planned())
+                    .namingCluster()
+                    .showing(call.out()::applied)
+                    .run(whole::execute);
         }
         Optional<StackReleases> releases = manager.resources().find(StackReleases.KIND, name);
         RemovalScope scope = scope(call, live.of(name), releases.orElse(StackReleases.NONE));

@@ -1,9 +1,8 @@
 package belt.cli.command.compose;
 
-import belt.cli.command.Execution;
-
 import belt.cli.command.Call;
 import belt.cli.command.Command;
+import belt.cli.command.Execution;
 import belt.cli.command.Exit;
 import belt.cli.command.Opt;
 import belt.cli.command.Spec;
@@ -42,7 +41,7 @@ final class ComposeUp implements Command {
     private final Foreground foreground = new Foreground();
     private final DeployOptions deploy = new DeployOptions(/* oneOff= */ false);
     private final PreviewOptions preview = new PreviewOptions();
- private final ProjectOptions project = new ProjectOptions();
+    private final ProjectOptions project = new ProjectOptions();
 
     @Override
     public Spec spec() {
@@ -64,7 +63,9 @@ final class ComposeUp implements Command {
                         .example("belt compose up -d", "deploy the project in this directory")
                         .example("belt compose up -d --no-deps web", "deploy one service")
                         .example("belt compose up --plan", "show the changes")
-.example("belt compose up --rehearse", "try the release on a copy of the data")
+                        .example(
+                                "belt compose up --rehearse",
+                                "try the release on a copy of the data")
                         .note(
                                 "Without -d or --wait, this command follows the logs. Pressing Ctrl-C leaves the services"
                                         + " running. See belt help compose and belt help previews.");
@@ -74,7 +75,7 @@ final class ComposeUp implements Command {
     @Override
     public int run(Call call) throws InterruptedException {
         project.requireUnambiguousCluster(call);
- preview.check(call);
+        preview.check(call);
         if (call.has(noRecreate) && (call.has(recreate) || call.given(scale))) {
             throw new BeltException.InvalidInput(
                     CliProblem.BAD_ARGUMENTS,
@@ -94,7 +95,10 @@ final class ComposeUp implements Command {
     }
 
     private boolean isDetached(Call call) {
-        return call.has(detach) || waits(call) || preview.rehearses(call) || call.out().structured();
+        return call.has(detach)
+                || waits(call)
+                || preview.rehearses(call)
+                || call.out().structured();
     }
 
     private boolean waits(Call call) {
@@ -115,8 +119,10 @@ final class ComposeUp implements Command {
                         ? spec.services().keySet()
                         : ProjectOptions.scoped(spec, call.arguments());
         if (!spec.services().keySet().containsAll(named)) {
-            throw new BeltException.InvalidInput(CliProblem.BAD_ARGUMENTS,
-                "a closed preview runs no scheduled jobs, so it cannot deploy " + String.join(", ", call.arguments()));
+            throw new BeltException.InvalidInput(
+                    CliProblem.BAD_ARGUMENTS,
+                    "a closed preview runs no scheduled jobs, so it cannot deploy "
+                            + String.join(", ", call.arguments()));
         }
         Set<String> services = call.has(deploy.noDeps) ? named : spec.withDependencies(named);
         foreground.check(call, isDetached(call), spec, services);
@@ -138,13 +144,20 @@ final class ComposeUp implements Command {
     private int deploy(Call call) throws InterruptedException {
         UpPlan plan = plan(call);
         Instant start = call.io().clock().instant();
-        DeployRun deployment = plan.deployment(call, waits(call) ? DeploymentWait.Until.HEALTHY : DeploymentWait.Until.STARTED);
+        DeployRun deployment =
+                plan.deployment(
+                        call,
+                        waits(call) ? DeploymentWait.Until.HEALTHY : DeploymentWait.Until.STARTED);
         return deployment.run(() -> {
             deployment.finish();
             if (!isDetached(call)) {
                 return foreground.run(call, project, plan.named(), start);
             }
-            call.out().next(project.findPreview().map(each -> "belt compose ps -p " + each.stack()).orElse("belt compose ps"));
+            call.out()
+                    .next(
+                            project.findPreview()
+                                    .map(each -> "belt compose ps -p " + each.stack())
+                                    .orElse("belt compose ps"));
             return Exit.DONE;
         });
     }

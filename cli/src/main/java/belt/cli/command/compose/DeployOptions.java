@@ -1,16 +1,5 @@
 package belt.cli.command.compose;
 
-import belt.operations.applications.compose.ComposeProblem;
-
-import java.util.HashSet;
-import belt.operations.applications.stack.image.KnownImages;
-import java.util.Optional;
-import belt.model.state.PreviewRequest;
-import belt.operations.applications.stack.planner.PreviewStack;
-import belt.model.state.ProjectPreview;
-import belt.operations.applications.compose.StoredNames;
-import belt.cli.command.stack.DeployRun;
-
 import belt.cli.command.Call;
 import belt.cli.command.Globals;
 import belt.cli.command.Opt;
@@ -21,8 +10,12 @@ import belt.cli.problem.CliProblem;
 import belt.client.ClusterClient;
 import belt.client.ServiceSummary;
 import belt.core.BeltException;
+import belt.model.state.PreviewRequest;
+import belt.model.state.ProjectPreview;
 import belt.operations.applications.compose.Compose;
+import belt.operations.applications.compose.ComposeProblem;
 import belt.operations.applications.compose.Reading;
+import belt.operations.applications.compose.StoredNames;
 import belt.operations.applications.deploy.Application;
 import belt.operations.applications.project.FormerStack;
 import belt.operations.applications.project.ProjectPlan;
@@ -31,13 +24,17 @@ import belt.operations.applications.stack.LiveStack;
 import belt.operations.applications.stack.PullPolicy;
 import belt.operations.applications.stack.StackSpec;
 import belt.operations.applications.stack.image.Images;
+import belt.operations.applications.stack.image.KnownImages;
 import belt.operations.applications.stack.image.PublishedImages;
 import belt.operations.applications.stack.image.RunImages;
+import belt.operations.applications.stack.planner.PreviewStack;
 import belt.operations.applications.stack.planner.StackPlanner;
 import belt.operations.workspace.invocation.Risks;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 
@@ -69,8 +66,8 @@ final class DeployOptions {
                     .help("send your registry credentials even for public images");
 
     private final boolean oneOff;
- private final PreviewLogin login = new PreviewLogin();
- private boolean hasHeading;
+    private final PreviewLogin login = new PreviewLogin();
+    private boolean hasHeading;
 
     /// @param oneOff whether the command is `compose run`
     DeployOptions(boolean oneOff) {
@@ -100,17 +97,24 @@ final class DeployOptions {
             Consumer<Compose> overrides)
             throws InterruptedException {
         Reading.Reader<Application> reader =
-                stored -> read(call, project, project.readStrictly(call, targets, stored), overrides);
+                stored ->
+                        read(call, project, project.readStrictly(call, targets, stored), overrides);
         Application application = null;
         ClusterClient manager;
         try (var connection = new EarlyConnection(call, project)) {
             if (project.findPreview().isEmpty()) {
                 try {
-                    application = Reading.of(reader, () -> Reading.storedNames(connection.await(), project.name(call)));
+                    application =
+                            Reading.of(
+                                    reader,
+                                    () ->
+                                            Reading.storedNames(
+                                                    connection.await(), project.name(call)));
                     application.compose().notices().forEach(call.out()::warnOnce);
                 } catch (BeltException.InvalidInput e) {
                     // A preview does without some variables, such as the password of a backup.
-                    if (e.code() != ComposeProblem.VARIABLE || !isPreview(connection, project.name(call))) {
+                    if (e.code() != ComposeProblem.VARIABLE
+                            || !isPreview(connection, project.name(call))) {
                         throw e;
                     }
                 }
@@ -119,7 +123,8 @@ final class DeployOptions {
         }
         Optional<ProjectPreview> opened = manager.projectPreviews().find(project.name(call));
         if (application == null || opened.isPresent()) {
-            PreviewRequest preview = project.findPreview().orElseGet(() -> opened.orElseThrow().request());
+            PreviewRequest preview =
+                    project.findPreview().orElseGet(() -> opened.orElseThrow().request());
             project.usePreview(call, preview);
             application = readPreview(call, manager, preview, reader);
         }
@@ -159,10 +164,15 @@ final class DeployOptions {
                                 spec, targets.isEmpty() ? compose.services() : targets)
                         : Set.of();
         Application pulling = application.withPulls(pulls(call, spec, targets));
-        ProjectPlan plan = project.findPreview().filter(PreviewRequest::release)
-                .map(rehearsal -> pulling.withSpec(KnownImages.asIn(rehearsal.source(), manager, pulling.spec(), live)))
-                .orElse(pulling)
-                .plan(manager, live, options, recreated);
+        ProjectPlan plan =
+                project.findPreview()
+                        .filter(PreviewRequest::release)
+                        .map(rehearsal ->
+                                pulling.withSpec(
+                                        KnownImages.asIn(
+                                                rehearsal.source(), manager, pulling.spec(), live)))
+                        .orElse(pulling)
+                        .plan(manager, live, options, recreated);
         if (!plan.orphans().isEmpty() && !call.has(removeOrphans)) {
             call.out()
                     .warn(
@@ -179,7 +189,8 @@ final class DeployOptions {
         return new Planned(application, plan);
     }
 
-    private static boolean isPreview(EarlyConnection connection, String project) throws InterruptedException {
+    private static boolean isPreview(EarlyConnection connection, String project)
+            throws InterruptedException {
         try {
             return connection.await().projectPreviews().find(project).isPresent();
         } catch (BeltException _) {
@@ -188,7 +199,11 @@ final class DeployOptions {
     }
 
     /// Only a closed preview has the stored secrets of its source.
-    private Application readPreview(Call call, ClusterClient manager, PreviewRequest preview, Reading.Reader<Application> reader)
+    private Application readPreview(
+            Call call,
+            ClusterClient manager,
+            PreviewRequest preview,
+            Reading.Reader<Application> reader)
             throws InterruptedException {
         Set<String> ofSource = Reading.storedNames(manager, preview.source());
         var stored = new HashSet<>(Reading.storedNames(manager, preview.stack()));
@@ -197,7 +212,11 @@ final class DeployOptions {
         }
         Application read = reader.read(StoredNames.assuming(stored, ofSource));
         read.compose().notices().forEach(call.out()::warnOnce);
-        var stack = new PreviewStack(preview, read.spec(), login.choose(call, preview, read.spec(), LiveStack.of(manager)));
+        var stack =
+                new PreviewStack(
+                        preview,
+                        read.spec(),
+                        login.choose(call, preview, read.spec(), LiveStack.of(manager)));
         stack.requireSecrets(stored);
         return read.inPreview(stack);
     }

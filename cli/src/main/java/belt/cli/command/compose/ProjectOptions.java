@@ -1,7 +1,5 @@
 package belt.cli.command.compose;
 
-import belt.model.state.PreviewRequest;
-
 import belt.cli.command.Call;
 import belt.cli.command.Opt;
 import belt.cli.command.ProjectSelection;
@@ -11,6 +9,7 @@ import belt.client.ServiceSummary;
 import belt.core.BeltException;
 import belt.model.ProjectMount;
 import belt.model.SecretReferences;
+import belt.model.state.PreviewRequest;
 import belt.operations.applications.ApplicationsWiring;
 import belt.operations.applications.compose.Compose;
 import belt.operations.applications.compose.ComposeFiles;
@@ -48,7 +47,7 @@ public final class ProjectOptions {
     /// Kept, because standard input can be read only once.
     private @Nullable ProjectReader reader;
 
- private @Nullable PreviewRequest preview;
+    private @Nullable PreviewRequest preview;
 
     public ProjectOptions() {
         this("-f, --file", "-p, --project-name");
@@ -95,7 +94,9 @@ public final class ProjectOptions {
 
     /// That of the project's files, or else the working directory.
     Path directory(Call call) {
-        return ComposeFiles.find(request(call), environment(call)).map(ComposeFiles::directory).orElse(call.io().directory());
+        return ComposeFiles.find(request(call), environment(call))
+                .map(ComposeFiles::directory)
+                .orElse(call.io().directory());
     }
 
     /// Whether the project is identified by its name alone, whatever files there may be.
@@ -169,9 +170,7 @@ public final class ProjectOptions {
 
     /// For subcommands that change the project or run something in it. Also refuses a project of another environment.
     public void requireUnambiguousCluster(Call call) throws InterruptedException {
-        ProjectCluster.requireUnambiguous(
-                call,
-                () -> directory(call));
+        ProjectCluster.requireUnambiguous(call, () -> directory(call));
         // Deployments and stored secrets check the label in the state that they plan with.
         if (call.spec().name().startsWith("compose ") && !ProjectSelection.deploys(call.spec())) {
             String project = name(call);
@@ -234,7 +233,10 @@ public final class ProjectOptions {
     Environment environment(Call call) {
         Environment own = call.io().environment();
         Environment named =
-                findPreview().map(PreviewRequest::stack).or(() -> call.find(name)).map(value -> own.with(ProjectReader.NAME_VARIABLE, value))
+                findPreview()
+                        .map(PreviewRequest::stack)
+                        .or(() -> call.find(name))
+                        .map(value -> own.with(ProjectReader.NAME_VARIABLE, value))
                         .orElse(own);
         return call.get(profiles).isEmpty()
                 ? named

@@ -1,12 +1,12 @@
 package belt.cli.command.compose;
 
-import belt.operations.access.api.Apis;
 import belt.core.BeltException;
-import java.time.Duration;
 import belt.core.Durations;
-import java.util.concurrent.Executors;
 import belt.model.state.PreviewRequest;
+import belt.operations.access.api.Apis;
 import belt.operations.workspace.invocation.Reporter;
+import java.time.Duration;
+import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
@@ -18,7 +18,9 @@ final class RehearsalLease implements AutoCloseable {
     private final Apis apis;
     private final Reporter out;
     private final PreviewRequest request;
-    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(Thread.ofVirtual().name("rehearsal-lease").factory());
+    private final ScheduledExecutorService timer =
+            Executors.newSingleThreadScheduledExecutor(
+                    Thread.ofVirtual().name("rehearsal-lease").factory());
 
     RehearsalLease(Apis apis, Reporter out, PreviewRequest request) {
         this.apis = apis;
@@ -44,12 +46,16 @@ final class RehearsalLease implements AutoCloseable {
         timer.shutdownNow();
         boolean interrupted = Thread.interrupted();
         try {
-            apis.changeThroughElections("the removal of " + request.stack() + " has begun", manager -> manager.projectPreviews().remove(request));
+            apis.changeThroughElections(
+                    "the removal of " + request.stack() + " has begun",
+                    manager -> manager.projectPreviews().remove(request));
             out.say("the cluster is removing " + request.stack());
         } catch (BeltException.NotFound _) {
             // It was never opened.
         } catch (BeltException | InterruptedException e) {
-            out.warn("cannot remove %s, which expires within %s: %s".formatted(request.stack(), Durations.text(LIFETIME), e.getMessage()));
+            out.warn(
+                    "cannot remove %s, which expires within %s: %s"
+                            .formatted(request.stack(), Durations.text(LIFETIME), e.getMessage()));
         } finally {
             if (interrupted) {
                 Thread.currentThread().interrupt();

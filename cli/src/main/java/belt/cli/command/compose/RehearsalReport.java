@@ -1,22 +1,20 @@
 package belt.cli.command.compose;
 
-import java.util.Locale;
-
-import java.util.ArrayList;
-import java.util.stream.Collectors;
-import java.time.Duration;
-import belt.core.Durations;
 import belt.cli.command.Execution;
+import belt.cli.output.Out;
+import belt.cli.output.View;
+import belt.client.TaskSummary;
+import belt.core.Durations;
+import belt.model.TaskState;
+import belt.model.state.ProjectPreview;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
-import belt.cli.output.Out;
-import belt.model.state.ProjectPreview;
-import belt.model.TaskState;
-import belt.client.TaskSummary;
-
-import belt.cli.output.View;
+import java.util.stream.Collectors;
 
 /// The steps of a rehearsal with their times. Some of them overlap.
 final class RehearsalReport {
@@ -45,27 +43,50 @@ final class RehearsalReport {
     void addPreparation(ProjectPreview ready) {
         ProjectPreview.Times times = ready.times();
         Instant seeded = Objects.requireNonNull(times.seeded());
-        String data = ready.seeds().stream().map(seed -> describe(seed, times.opened())).collect(Collectors.joining(", "));
+        String data =
+                ready.seeds().stream()
+                        .map(seed -> describe(seed, times.opened()))
+                        .collect(Collectors.joining(", "));
         steps.add(new Step("restore", true, Duration.between(times.opened(), seeded), data));
-        steps.add(new Step("current release", true, Duration.between(seeded, Objects.requireNonNull(times.ready())), ""));
+        steps.add(
+                new Step(
+                        "current release",
+                        true,
+                        Duration.between(seeded, Objects.requireNonNull(times.ready())),
+                        ""));
     }
 
     static String describe(ProjectPreview.Seed seed, Instant now) {
         Instant taken = seed.takenAt();
         return taken == null
                 ? "%s starts empty: %s".formatted(seed.volume(), seed.reason())
-                : "%s is %s old (snapshot %s)".formatted(seed.source(), Durations.text(Duration.ofSeconds(Math.max(1, Duration.between(taken, now).toSeconds()))), seed.shortId());
+                : "%s is %s old (snapshot %s)"
+                        .formatted(
+                                seed.source(),
+                                Durations.text(
+                                        Duration.ofSeconds(
+                                                Math.max(
+                                                        1,
+                                                        Duration.between(taken, now).toSeconds()))),
+                                seed.shortId());
     }
 
     /// @param task the last one of the job, which has ended
     void addJob(String name, TaskSummary task) {
-        steps.add(new Step("job " + name, task.state() == TaskState.COMPLETE, Duration.between(task.createdAt(), task.status().at()), "part of the new release"));
+        steps.add(
+                new Step(
+                        "job " + name,
+                        task.state() == TaskState.COMPLETE,
+                        Duration.between(task.createdAt(), task.status().at()),
+                        "part of the new release"));
     }
 
     /// Prints nothing if no step has begun.
     void print(Out out, boolean passed) {
         if (!steps.isEmpty()) {
-            steps.add(new Step("total", passed, Duration.ofNanos(System.nanoTime() - begunNanos), ""));
+            steps.add(
+                    new Step(
+                            "total", passed, Duration.ofNanos(System.nanoTime() - begunNanos), ""));
             out.list(view(), steps);
         }
     }
@@ -75,7 +96,11 @@ final class RehearsalReport {
                 .unsorted()
                 .column("STEP", Step::name)
                 .column("RESULT", Step::result)
-                .column("TIME", step -> String.format(Locale.ROOT, "%.1fs", step.time().toMillis() / 1000.0))
+                .column(
+                        "TIME",
+                        step ->
+                                String.format(
+                                        Locale.ROOT, "%.1fs", step.time().toMillis() / 1000.0))
                 .column("DETAIL", Step::detail)
                 .data(step -> {
                     var data = new LinkedHashMap<String, Object>();

@@ -1,42 +1,38 @@
 package belt.cli.command.compose;
 
-import belt.operations.applications.ApplicationsWiring;
-import belt.core.BeltException;
 import belt.cli.command.Call;
-import belt.cli.problem.CliProblem;
-import belt.client.ClusterClient;
-import java.util.stream.Collectors;
-import java.util.Comparator;
-import belt.cli.command.stack.DeployRun;
-import belt.operations.applications.project.DeployedProject;
-import belt.operations.applications.deploy.DeploymentWait;
-import belt.operations.applications.stack.EnvironmentLabel;
 import belt.cli.command.Execution;
+import belt.cli.command.Exit;
+import belt.cli.command.stack.DeployRun;
+import belt.cli.command.swarm.TaskConsole;
+import belt.cli.problem.CliProblem;
+import belt.cli.term.VisibleText;
+import belt.client.ClusterClient;
+import belt.client.LogStream;
+import belt.client.ProcessClient;
+import belt.client.ServiceSummary;
+import belt.client.TaskSummary;
+import belt.core.BeltException;
+import belt.core.RandomId;
+import belt.model.ServiceSpec;
+import belt.model.TaskState;
+import belt.model.state.PreviewRequest;
+import belt.model.state.ProjectPreview;
+import belt.operations.Progress;
+import belt.operations.applications.ApplicationsWiring;
+import belt.operations.applications.deploy.DeploymentWait;
+import belt.operations.applications.project.DeployedProject;
+import belt.operations.applications.service.ServiceProblem;
+import belt.operations.applications.stack.EnvironmentLabel;
+import belt.operations.applications.stack.LiveStack;
+import belt.operations.applications.stack.PreviewNames;
+import belt.operations.applications.stack.StackSpec;
+import belt.operations.applications.stack.plan.StackPlan;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
-import belt.operations.applications.stack.LiveStack;
-import belt.model.LocalVolume;
-import belt.client.LogStream;
 import java.util.Map;
 import java.util.Optional;
-import belt.operations.applications.stack.PreviewNames;
-import belt.model.state.PreviewRequest;
-import belt.client.ProcessClient;
-import belt.operations.Progress;
-import belt.model.state.ProjectPreview;
-import belt.core.RandomId;
-import belt.operations.applications.service.ServiceProblem;
-import belt.model.ServiceSpec;
-import belt.client.ServiceSummary;
-import java.util.Set;
-import belt.operations.applications.stack.plan.StackPlan;
-import belt.operations.applications.stack.StackSpec;
-import belt.cli.command.swarm.TaskConsole;
-import belt.model.TaskState;
-import belt.client.TaskSummary;
-import belt.cli.term.VisibleText;
-
-import belt.cli.command.Exit;
 
 /// `compose up --rehearse`: deploys to a closed copy of the project's data and current release, and gives a verdict. Used once.
 final class RehearsalRun {
@@ -53,7 +49,8 @@ final class RehearsalRun {
     /// The services that the new release creates or updates.
     private List<String> changed = List.of();
 
-    RehearsalRun(Call call, ProjectOptions project, PreviewOptions options, UpPlan.Planner planner) {
+    RehearsalRun(
+            Call call, ProjectOptions project, PreviewOptions options, UpPlan.Planner planner) {
         this.call = call;
         this.project = project;
         this.options = options;
@@ -62,24 +59,38 @@ final class RehearsalRun {
         String id = RandomId.next();
         String source = project.name(call);
         this.request =
-                new PreviewRequest(id, PreviewNames.ofRehearsal(source, id), source, /* closed= */ true, /* data= */ true, /* release= */ true,
-                        RehearsalLease.LIFETIME, applications.convergence().limit());
+                new PreviewRequest(
+                        id,
+                        PreviewNames.ofRehearsal(source, id),
+                        source,
+                        /* closed= */ true,
+                        /* data= */ true,
+                        /* release= */ true,
+                        RehearsalLease.LIFETIME,
+                        applications.convergence().limit());
     }
 
     /// @throws BeltException.OperationFailed only if the release has failed
     int run() throws InterruptedException {
         try {
-            EnvironmentLabel.requireSelected(LiveStack.of(call.apis().manager().client()), request.source(), call.io().environment().environmentName());
+            EnvironmentLabel.requireSelected(
+                    LiveStack.of(call.apis().manager().client()),
+                    request.source(),
+                    call.io().environment().environmentName());
             UpPlan first = PreviewUp.planNew(call, project, request, planner);
             requireTestService(first.application().spec());
             return PreviewUp.opening(call, request, first).run(() -> rehearse(first));
         } catch (BeltException.OperationFailed | BeltException.StillRunning e) {
-            throw e.code() == PreviewProblem.RELEASE_FAILED ? e : noVerdict(String.valueOf(e.getMessage()), e.detail().orElse(""));
+            throw e.code() == PreviewProblem.RELEASE_FAILED
+                    ? e
+                    : noVerdict(String.valueOf(e.getMessage()), e.detail().orElse(""));
         }
     }
 
     private static BeltException noVerdict(String reason, String detail) {
-        var problem = new BeltException.Conflict(PreviewProblem.NO_VERDICT, "the release could not be rehearsed: " + reason);
+        var problem =
+                new BeltException.Conflict(
+                        PreviewProblem.NO_VERDICT, "the release could not be rehearsed: " + reason);
         return detail.isEmpty() ? problem : problem.withDetail(detail);
     }
 
@@ -88,7 +99,10 @@ final class RehearsalRun {
             ServiceSpec service = spec.services().get(spec.serviceName(key));
             if (service == null || service.job()) {
                 throw new BeltException.InvalidInput(
-                        CliProblem.BAD_ARGUMENTS, "--test must begin with a service that keeps running, not with '" + key + "'");
+                        CliProblem.BAD_ARGUMENTS,
+                        "--test must begin with a service that keeps running, not with '"
+                                + key
+                                + "'");
             }
         }
     }
@@ -111,8 +125,8 @@ final class RehearsalRun {
         } finally {
             call.interrupts().nothingBegun();
             if (!call.interrupts().requested()) {
-report.print(call.out(), passed);
-}
+                report.print(call.out(), passed);
+            }
         }
         call.out().say("the release has passed on the data of " + request.source());
     }
@@ -130,9 +144,16 @@ report.print(call.out(), passed);
     /// A migration would pass on a database that is empty because it has no backup.
     private void requireData(ProjectPreview ready) {
         List<String> missing =
-                ready.seeds().stream().filter(ProjectPreview.Seed::isEmpty).map(ProjectPreview.Seed::source).filter(volume -> !options.allowedEmpty(call).contains(volume)).toList();
+                ready.seeds().stream()
+                        .filter(ProjectPreview.Seed::isEmpty)
+                        .map(ProjectPreview.Seed::source)
+                        .filter(volume -> !options.allowedEmpty(call).contains(volume))
+                        .toList();
         if (!missing.isEmpty()) {
-            throw noVerdict("it would lack the data of " + String.join(", ", missing), "if the release does not depend on this data, pass --allow-empty " + String.join(",", missing))
+            throw noVerdict(
+                            "it would lack the data of " + String.join(", ", missing),
+                            "if the release does not depend on this data, pass --allow-empty "
+                                    + String.join(",", missing))
                     .withRemedy("belt help backups");
         }
     }
@@ -147,8 +168,11 @@ report.print(call.out(), passed);
             }
             requireIntact();
             showLogs();
-            var failure = new BeltException.OperationFailed(
-                    PreviewProblem.RELEASE_FAILED, "the release has failed its rehearsal: " + e.getMessage(), e);
+            var failure =
+                    new BeltException.OperationFailed(
+                            PreviewProblem.RELEASE_FAILED,
+                            "the release has failed its rehearsal: " + e.getMessage(),
+                            e);
             if (changed.isEmpty()) {
                 e.detail().ifPresent(failure::withDetail);
                 throw failure;
@@ -160,12 +184,16 @@ report.print(call.out(), passed);
 
     private void requireIntact() throws InterruptedException {
         ClusterClient manager = call.apis().manager().client();
-        if (manager.projectPreviews().find(request.stack()).filter(each -> !each.isEnding()).isEmpty()) {
+        if (manager.projectPreviews()
+                .find(request.stack())
+                .filter(each -> !each.isEnding())
+                .isEmpty()) {
             throw noVerdict(request.stack() + " has expired or was removed", "");
         }
         for (ServiceSummary service : services()) {
             if (DeployedProject.tasks(manager, service).anyMatch(TaskSummary::stranded)) {
-                throw noVerdict("the node of " + service.name() + " is down", "").withRemedy("belt node ls");
+                throw noVerdict("the node of " + service.name() + " is down", "")
+                        .withRemedy("belt node ls");
             }
         }
     }
@@ -179,7 +207,12 @@ report.print(call.out(), passed);
                 deployment.awaitServices();
                 // Without a health check, only time tells whether a container keeps running.
                 List<String> unchecked =
-                        release.plan().services().filter(each -> each.job() || each.container().healthcheck() == null).map(ServiceSpec::name).toList();
+                        release.plan()
+                                .services()
+                                .filter(each ->
+                                        each.job() || each.container().healthcheck() == null)
+                                .map(ServiceSpec::name)
+                                .toList();
                 applications.convergence().await(unchecked, Progress.NONE, false);
                 return Exit.DONE;
             });
@@ -193,7 +226,9 @@ report.print(call.out(), passed);
     private void addJobs() throws InterruptedException {
         for (ServiceSummary service : services()) {
             if (service.isJob() && changed.contains(service.name())) {
-                findLastEnded(service).ifPresent(task -> report.addJob(project.deployed(call).key(service), task));
+                findLastEnded(service)
+                        .ifPresent(
+                                task -> report.addJob(project.deployed(call).key(service), task));
             }
         }
     }
@@ -201,19 +236,40 @@ report.print(call.out(), passed);
     private void test() throws InterruptedException {
         List<String> words = options.test(call);
         ClusterClient manager = call.apis().recentManager();
-        ServiceSummary service = project.deployed(call).services(manager, words.subList(0, 1)).getFirst();
+        ServiceSummary service =
+                project.deployed(call).services(manager, words.subList(0, 1)).getFirst();
         TaskSummary task =
-                DeployedProject.running(manager, service).stream().findFirst()
-                        .orElseThrow(() -> new BeltException.OperationFailed(ServiceProblem.DOES_NOT_RUN, words.getFirst() + " is not running"));
-        var command = new ProcessClient.ExecRequest(words.subList(1, words.size()), List.of(), "", "", /* input= */ false, /* detached= */ false);
+                DeployedProject.running(manager, service).stream()
+                        .findFirst()
+                        .orElseThrow(() ->
+                                new BeltException.OperationFailed(
+                                        ServiceProblem.DOES_NOT_RUN,
+                                        words.getFirst() + " is not running"));
+        var command =
+                new ProcessClient.ExecRequest(
+                        words.subList(1, words.size()),
+                        List.of(),
+                        "",
+                        "",
+                        /* input= */ false,
+                        /* detached= */ false);
         // Standard output is for the report.
-        var logged = new Call(call.spec(), call.values(), call.io().withOutput(call.io().err()), call.tree(), call.out(), call.interrupts(), call.connections());
+        var logged =
+                new Call(
+                        call.spec(),
+                        call.values(),
+                        call.io().withOutput(call.io().err()),
+                        call.tree(),
+                        call.out(),
+                        call.interrupts(),
+                        call.connections());
         int code;
         try (var _ = call.interrupts().remoteCommand()) {
             code = TaskConsole.exec(logged, task, command, /* terminal= */ false);
         }
         if (code != 0) {
-            throw new BeltException.OperationFailed(ServiceProblem.DOES_NOT_RUN, "the test command exited with " + code);
+            throw new BeltException.OperationFailed(
+                    ServiceProblem.DOES_NOT_RUN, "the test command exited with " + code);
         }
     }
 
@@ -222,9 +278,19 @@ report.print(call.out(), passed);
     }
 
     /// Among the tasks of the service's current spec. One that has failed may already have a successor.
-    private Optional<TaskSummary> findLastEnded(ServiceSummary service) throws InterruptedException {
-        return call.apis().recentManager().tasks().samples(List.of(service), Map.of()).of(service).stream()
-                .filter(task -> service.isJob() ? task.jobIteration() == service.jobIteration() : task.state() == TaskState.FAILED)
+    private Optional<TaskSummary> findLastEnded(ServiceSummary service)
+            throws InterruptedException {
+        return call
+                .apis()
+                .recentManager()
+                .tasks()
+                .samples(List.of(service), Map.of())
+                .of(service)
+                .stream()
+                .filter(task ->
+                        service.isJob()
+                                ? task.jobIteration() == service.jobIteration()
+                                : task.state() == TaskState.FAILED)
                 .filter(task -> task.state().terminal())
                 .max(Comparator.comparing(TaskSummary::createdAt));
     }
@@ -236,9 +302,13 @@ report.print(call.out(), passed);
         ClusterClient manager = call.apis().recentManager();
         for (ServiceSummary service : changed.isEmpty() ? List.<ServiceSummary>of() : services()) {
             String key = project.deployed(call).key(service);
-            findLastEnded(service).filter(task -> task.state() == TaskState.FAILED).ifPresent(task -> failed.put(key, task));
+            findLastEnded(service)
+                    .filter(task -> task.state() == TaskState.FAILED)
+                    .ifPresent(task -> failed.put(key, task));
             if (changed.contains(service.name())) {
-                DeployedProject.running(manager, service).stream().findFirst().ifPresent(task -> running.put(key, task));
+                DeployedProject.running(manager, service).stream()
+                        .findFirst()
+                        .ifPresent(task -> running.put(key, task));
             }
         }
         (failed.isEmpty() ? running : failed).forEach((key, task) -> showLog(manager, key, task));

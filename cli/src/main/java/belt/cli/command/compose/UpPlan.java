@@ -1,14 +1,14 @@
 package belt.cli.command.compose;
 
-import belt.operations.applications.deploy.Application;
-import belt.operations.applications.ApplicationsWiring;
 import belt.cli.command.Call;
 import belt.cli.command.stack.DeployRun;
+import belt.operations.applications.ApplicationsWiring;
+import belt.operations.applications.deploy.Application;
 import belt.operations.applications.deploy.DeploymentWait;
 import belt.operations.applications.image.ImageBuilds;
 import belt.operations.applications.image.ServiceBuild;
-import java.util.Set;
 import belt.operations.applications.stack.plan.StackPlan;
+import java.util.Set;
 
 /// The part of a project's plan that a `compose up` selects.
 ///
@@ -26,7 +26,9 @@ record UpPlan(Application application, Set<String> named, Set<String> services, 
 
     /// Builds the images ahead of the deployment, which then finds them in the cluster.
     void build(Call call) throws InterruptedException {
-        ImageBuilds builds = new ApplicationsWiring(call.invocation()).imageBuilds(application.logins().sendable());
+        ImageBuilds builds =
+                new ApplicationsWiring(call.invocation())
+                        .imageBuilds(application.logins().sendable());
         for (ServiceBuild each : plan.builds()) {
             builds.build(each);
         }

@@ -62,8 +62,15 @@ public final class DeployRun {
     }
 
     /// The command must have the option {@link #NO_SNAPSHOT}.
-public static DeployRun of(Call call, Application application, StackPlan plan) throws InterruptedException {
-return new DeployRun(call, application.spec(), call.has(NO_SNAPSHOT) || application.isPreview() ? plan : SnapshotPlanner.addTo(plan, call.apis().recentManager()), application.logins());
+    public static DeployRun of(Call call, Application application, StackPlan plan)
+            throws InterruptedException {
+        return new DeployRun(
+                call,
+                application.spec(),
+                call.has(NO_SNAPSHOT) || application.isPreview()
+                        ? plan
+                        : SnapshotPlanner.addTo(plan, call.apis().recentManager()),
+                application.logins());
     }
 
     /// Makes the deployment's success depend on these services.

@@ -1,11 +1,10 @@
 package belt.cli.command.stack;
 
-import belt.model.state.ProjectPreview;
-
 import belt.client.Read;
 import belt.client.SharedFile;
 import belt.model.state.ImageTags;
 import belt.model.state.OpenAdoption;
+import belt.model.state.ProjectPreview;
 import belt.model.state.StackReleases;
 import belt.model.state.StoredSecret;
 import belt.operations.applications.service.ProjectMaintenance;
@@ -28,7 +27,7 @@ public final class PlanningReads {
                 Read.LEADER_FEATURES,
                 Read.RESERVED_PORTS,
                 Read.resources(ImageTags.KIND, ImageTags.NAME),
-Read.resources(ProjectPreview.KIND, ""),
+                Read.resources(ProjectPreview.KIND, ""),
                 ProjectMaintenance.read(stack),
                 Read.resources(OpenAdoption.KIND, stack),
                 Read.resources(StoredSecret.KIND, StoredSecret.prefix(stack)),

@@ -1,12 +1,12 @@
 package belt.cli.command.stack;
 
-import belt.operations.applications.ApplicationsWiring;
 import belt.cli.command.Call;
-import java.util.List;
+import belt.model.state.ProjectPreview;
+import belt.operations.Progress;
+import belt.operations.applications.ApplicationsWiring;
 import belt.operations.workspace.plan.Phrase;
 import belt.operations.workspace.plan.PlannedChange;
-import belt.operations.Progress;
-import belt.model.state.ProjectPreview;
+import java.util.List;
 
 /// Removes a whole preview ahead of its expiry. Its data was never meant to last, so that needs no consent.
 public record PreviewDown(Call call, ProjectPreview preview) {
@@ -19,7 +19,10 @@ public record PreviewDown(Call call, ProjectPreview preview) {
         try (Progress progress = call.progress("preview");
                 var scope = call.interrupts().watching("belt op attach " + preview.operation())) {
             scope.interruptible(true);
-            remains = new ApplicationsWiring(call.invocation()).previewOperations().remove(preview.request(), progress);
+            remains =
+                    new ApplicationsWiring(call.invocation())
+                            .previewOperations()
+                            .remove(preview.request(), progress);
         }
         remains.forEach(call.out()::warn);
     }

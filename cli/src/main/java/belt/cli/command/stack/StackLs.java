@@ -1,17 +1,5 @@
 package belt.cli.command.stack;
 
-import belt.client.ClusterClient;
-import java.time.Duration;
-import belt.core.Durations;
-import java.time.Instant;
-import java.util.LinkedHashMap;
-import org.jspecify.annotations.Nullable;
-import belt.operations.applications.deploy.PreviewOperations;
-import belt.model.state.ProjectPreview;
-import belt.client.Read;
-import java.util.TreeMap;
-import belt.core.Words;
-
 import belt.cli.command.Call;
 import belt.cli.command.Command;
 import belt.cli.command.Exit;
@@ -19,9 +7,20 @@ import belt.cli.command.Globals;
 import belt.cli.command.Opt;
 import belt.cli.command.Spec;
 import belt.cli.output.View;
+import belt.client.ClusterClient;
+import belt.client.Read;
+import belt.core.Durations;
+import belt.core.Words;
+import belt.model.state.ProjectPreview;
+import belt.operations.applications.deploy.PreviewOperations;
 import belt.operations.applications.stack.StackNames;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /// `belt stack ls`.
 final class StackLs implements Command {
@@ -44,12 +43,17 @@ final class StackLs implements Command {
     @Override
     public int run(Call call) throws InterruptedException {
         List<Stack> stacks;
-        try (var _ = call.apis().readAhead(List.of(Read.SERVICES, Read.resources(ProjectPreview.KIND, "")))) {
+        try (var _ =
+                call.apis()
+                        .readAhead(
+                                List.of(Read.SERVICES, Read.resources(ProjectPreview.KIND, "")))) {
             stacks = list(call.apis().manager().client());
         }
         View<Stack> view = view(stacks, call.io().clock().instant());
         call.find(format)
-                .ifPresentOrElse(text -> call.out().docker(view, stacks, text), () -> call.out().list(view, stacks));
+                .ifPresentOrElse(
+                        text -> call.out().docker(view, stacks, text),
+                        () -> call.out().list(view, stacks));
         if (stacks.isEmpty() && call.io().terminals().out()) {
             call.out().say("no stacks in " + call.cluster().name());
         }
@@ -62,7 +66,9 @@ final class StackLs implements Command {
         var stacks = new TreeMap<String, Stack>();
         counts.forEach((name, count) -> stacks.put(name, new Stack(name, count, null)));
         for (ProjectPreview each : manager.projectPreviews().list()) {
-            stacks.put(each.stack(), new Stack(each.stack(), counts.getOrDefault(each.stack(), 0L), each));
+            stacks.put(
+                    each.stack(),
+                    new Stack(each.stack(), counts.getOrDefault(each.stack(), 0L), each));
         }
         return List.copyOf(stacks.values());
     }
@@ -75,16 +81,28 @@ final class StackLs implements Command {
                         .data(StackLs::data);
         return stacks.stream().allMatch(stack -> stack.preview() == null)
                 ? view
-                : view.column("PREVIEW", stack -> stack.preview() == null ? "" : describe(stack.preview(), now));
+                : view.column(
+                        "PREVIEW",
+                        stack -> stack.preview() == null ? "" : describe(stack.preview(), now));
     }
 
     private static String describe(ProjectPreview preview, Instant now) {
         if (preview.isEnding()) {
             return PreviewOperations.describe(preview);
         }
-        String state = preview.state() != ProjectPreview.State.READY ? PreviewOperations.describe(preview)
-                : preview.request().data() ? "with the data of " + preview.source() : "without data";
-        return state + ", expires in " + Durations.text(Duration.ofSeconds(Math.max(1, Duration.between(now, preview.expiresAt()).toSeconds())));
+        String state =
+                preview.state() != ProjectPreview.State.READY
+                        ? PreviewOperations.describe(preview)
+                        : preview.request().data()
+                                ? "with the data of " + preview.source()
+                                : "without data";
+        return state
+                + ", expires in "
+                + Durations.text(
+                        Duration.ofSeconds(
+                                Math.max(
+                                        1,
+                                        Duration.between(now, preview.expiresAt()).toSeconds())));
     }
 
     private static Map<String, Object> data(Stack stack) {
@@ -93,7 +111,18 @@ final class StackLs implements Command {
         data.put("services", stack.services());
         ProjectPreview preview = stack.preview();
         if (preview != null) {
-            data.put("preview", new TreeMap<>(Map.of("source", preview.source(), "data", preview.request().data(), "state", Words.lower(preview.state()), "expires", preview.expiresAt().toString())));
+            data.put(
+                    "preview",
+                    new TreeMap<>(
+                            Map.of(
+                                    "source",
+                                    preview.source(),
+                                    "data",
+                                    preview.request().data(),
+                                    "state",
+                                    Words.lower(preview.state()),
+                                    "expires",
+                                    preview.expiresAt().toString())));
         }
         return data;
     }

@@ -35,7 +35,10 @@ final class StackRm implements Command {
 
         List<StackPlan> plans = new ArrayList<>();
         List<PreviewDown> previews =
-                client.projectPreviews().list().stream().filter(each -> call.arguments().contains(each.stack())).map(each -> new PreviewDown(call, each)).toList();
+                client.projectPreviews().list().stream()
+                        .filter(each -> call.arguments().contains(each.stack()))
+                        .map(each -> new PreviewDown(call, each))
+                        .toList();
         for (String name : call.arguments()) {
             StackEnvironment.requireSelected(call, live.services(), name);
             if (previews.stream().anyMatch(each -> each.preview().stack().equals(name))) {
@@ -51,7 +54,7 @@ final class StackRm implements Command {
         var changes =
                 new ArrayList<>(plans.stream().flatMap(plan -> plan.planned().stream()).toList());
         previews.forEach(each -> changes.add(each.planned()));
- changes.addAll(run.ports().plan());
+        changes.addAll(run.ports().plan());
         return Execution.of(call, changes)
                 .namingCluster()
                 .showing(call.out()::announce)
