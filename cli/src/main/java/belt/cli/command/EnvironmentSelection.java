@@ -104,6 +104,13 @@ public final class EnvironmentSelection {
                 .filter(template -> !template.environments().isEmpty());
     }
 
+    /// One of the environments that the cluster file declares, whichever is selected.
+    public static Optional<FileInstance> findEnvironment(Call call, String name) {
+        return findDeclaring(call)
+                .filter(file -> file.environments().contains(name))
+                .map(file -> file.instance(name));
+    }
+
     /// The environment that `--environment` names, or the only one on the cluster that `--context` names.
     ///
     /// @throws BeltException.InvalidInput if the file has environments and neither selects one, or has none and one is selected
@@ -239,6 +246,7 @@ public final class EnvironmentSelection {
             case "service create" -> Stream.empty();
             // A machine may have the name of a project.
             case "exec" -> words.limit(1).filter(word -> word.contains("_"));
+            case "stack maintenance" -> words.skip(1).limit(1);
             case "op cancel" -> words.map(word -> word.substring(word.indexOf('/') + 1));
             default -> SCOPED.contains(name.split(" ", -1)[0]) ? words : Stream.empty();
         };

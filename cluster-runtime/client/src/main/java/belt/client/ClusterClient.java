@@ -210,6 +210,10 @@ public final class ClusterClient implements AutoCloseable {
         return new DrainClient(api);
     }
 
+    public ProjectPreviewClient projectPreviews() {
+        return new ProjectPreviewClient(api);
+    }
+
     public UpgradeClient upgrades() {
         return new UpgradeClient(api);
     }

@@ -3,12 +3,19 @@ package belt.client;
 import belt.core.BeltException;
 import belt.core.ByteSize;
 import belt.core.codec.RecordCodec;
+import belt.model.SnapshotCost;
+import belt.model.TypedResource;
 import belt.model.deploy.Report;
 import belt.model.deploy.WaitRequest;
 import belt.model.deploy.request.DeploymentRequest;
 import belt.model.preview.ConfirmedDeployment;
+import belt.model.state.DataSnapshot;
 import java.util.Base64;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /// Deployments, and waits for services. The methods that pass on reports return at the last one, or earlier if the leader changes.
 public final class DeploymentClient {
@@ -69,6 +76,28 @@ public final class DeploymentClient {
 
     public void cancel(String id) {
         api.post(PATH + "/" + ApiRequests.word(id) + "/cancel");
+    }
+
+    /// The snapshots that the deployments of a stack have taken, the oldest first. Each has its deployment's ID as its name.
+    public List<TypedResource<DataSnapshot>> snapshots(String stack) {
+        return new ResourceClient(api)
+                .list(DataSnapshot.KIND).stream()
+                        .filter(each -> each.value().stack().equals(stack))
+                        .sorted(Comparator.comparingLong(each -> each.value().order()))
+                        .toList();
+    }
+
+    /// What snapshots of claimed volumes would take. Omits the volumes whose nodes do not answer.
+    public List<SnapshotCost> snapshotCosts(Collection<String> volumes) {
+        return api
+                .getList(
+                        "/belt/v1/snapshot-costs?"
+                                + volumes.stream()
+                                        .map(each -> "volume=" + ApiRequests.word(each))
+                                        .collect(Collectors.joining("&")))
+                .stream()
+                .map(each -> api.payload(SnapshotCost.class, each))
+                .toList();
     }
 
     public void await(WaitRequest request, Consumer<Report> reports) {

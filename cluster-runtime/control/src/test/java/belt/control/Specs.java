@@ -417,6 +417,20 @@ public final class Specs {
                         .toArray(String[]::new));
     }
 
+    /// The same with networks and registry images.
+    public static Node withEveryFeature(Node node) {
+        return withFeatures(
+                node,
+                List.of(),
+                Stream.concat(
+                                ContainerFeatures.CURRENT.supported().stream(),
+                                Stream.of(
+                                        NodeDescription.HANDOVERS,
+                                        NodeDescription.NETWORKS,
+                                        NodeDescription.REGISTRY_IMAGES))
+                        .toArray(String[]::new));
+    }
+
     /// The node with a beltd that supports every container setting.
     public static Node withContainerFeatures(Node node) {
         return withFeatures(
@@ -424,6 +438,11 @@ public final class Specs {
     }
 
     public static Node withDeployments(Node node) {
-        return withFeatures(node, List.of(), NodeDescription.NETWORKS, DeploymentRequest.FEATURE);
+        return withFeatures(
+                node,
+                List.of(),
+                NodeDescription.NETWORKS,
+                DeploymentRequest.FEATURE,
+                NodeDescription.SNAPSHOTS);
     }
 }

@@ -3,6 +3,8 @@ package belt.daemon;
 import belt.agent.adoption.NodeAdoptions;
 import belt.agent.backup.BackupExecutor;
 import belt.agent.backup.BackupSession;
+import belt.agent.backup.PauseLocks;
+import belt.agent.backup.PausingCopier;
 import belt.agent.container.ContainerExecutor;
 import belt.agent.container.ContainerNetworks;
 import belt.agent.describe.HostResources;
@@ -100,6 +102,7 @@ final class LocalRuntime implements NodeHost {
     private final @Nullable DockerEngine engine;
     private final @Nullable NodeImages images;
     private final @Nullable EngineVolumes volumes;
+    private final PauseLocks pauses = new PauseLocks();
     private final @Nullable NodeAdoptions adoptions;
 
     private final NodeConditions conditions = new NodeConditions(Clock.systemUTC());
@@ -147,7 +150,17 @@ final class LocalRuntime implements NodeHost {
                 engine == null
                         ? null
                         : new NodeImages(engine, stateDir.resolve("images"), Clock.systemUTC());
-        this.volumes = engine == null ? null : new EngineVolumes(engine, Clock.systemUTC());
+        this.volumes =
+                engine == null
+                        ? null
+                        : new EngineVolumes(
+                                engine,
+                                Clock.systemUTC(),
+                                PausingCopier.open(
+                                        stateDir.resolve("snapshots"),
+                                        config.engine().orElseThrow(),
+                                        pauses,
+                                        Clock.systemUTC()));
         this.adoptions = engine == null ? null : new NodeAdoptions(engine, stateDir);
         this.containerTrial = engine == null ? null : engine.newTrial();
         this.forwarder =
@@ -469,6 +482,7 @@ final class LocalRuntime implements NodeHost {
                             addresses.config().engine().orElseThrow(),
                             volumes,
                             backups,
+                            pauses,
                             Clock.systemUTC());
             toClose.add(withBackups::close);
             executors.put(TaskRuntime.EXEC, withBackups);

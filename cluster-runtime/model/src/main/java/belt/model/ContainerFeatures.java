@@ -18,6 +18,9 @@ public final class ContainerFeatures {
     /// All components after `privileges`, which is the last one that daemons support without reporting it.
     public static final ContainerFeatures CURRENT = new ContainerFeatures("privileges");
 
+    /// The feature of a manager that enforces the rules of previews, and of a node that deletes their volumes and images.
+    public static final String PREVIEWS = "project-previews";
+
     private final List<RecordComponent> components;
     private final ContainerSpec unset = ContainerSpec.builder().build();
 
@@ -39,6 +42,7 @@ public final class ContainerFeatures {
                         Stream.of(
                                 RunState.FEATURE,
                                 FileIndex.FEATURE,
+                                PREVIEWS,
                                 SecretReferences.FEATURE,
                                 DeploymentRequest.FEATURE))
                 .toList();

@@ -21,6 +21,7 @@ import belt.model.Task;
 import belt.model.TaskId;
 import belt.model.TaskState;
 import belt.model.VolumeClaim;
+import belt.model.state.ProjectPreview;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -148,6 +149,19 @@ public interface View {
     /// Empty unless the cluster was restored from a backup.
     default Optional<ClusterRestore> restore() {
         return find(ClusterRestore.KIND, ClusterRestore.NAME);
+    }
+
+    /// The preview that has a stack's name.
+    default Optional<ProjectPreview> preview(String stack) {
+        return find(ProjectPreview.KIND, stack)
+                .filter(preview -> preview.state() != ProjectPreview.State.REMOVED);
+    }
+
+    /// Those whose names are reserved.
+    default List<ProjectPreview> previews() {
+        return resources(ProjectPreview.KIND).stream()
+                .flatMap(stored -> preview(stored.name()).stream())
+                .toList();
     }
 
     /// The latest changes that somebody asked for, the oldest first.

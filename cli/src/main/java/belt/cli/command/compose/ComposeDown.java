@@ -7,6 +7,7 @@ import belt.cli.command.Execution;
 import belt.cli.command.Globals;
 import belt.cli.command.Opt;
 import belt.cli.command.Spec;
+import belt.cli.command.stack.PreviewDown;
 import belt.cli.command.stack.RemovalRun;
 import belt.client.ClusterClient;
 import belt.client.ServiceSummary;
@@ -15,6 +16,7 @@ import belt.model.LocalVolume;
 import belt.model.ProjectMount;
 import belt.model.ServiceSpec;
 import belt.model.image.ClusterImage;
+import belt.model.state.ProjectPreview;
 import belt.model.state.StackReleases;
 import belt.operations.applications.ApplicationsWiring;
 import belt.operations.applications.adoption.Adopter;
@@ -24,7 +26,6 @@ import belt.operations.applications.project.ProjectRemoval;
 import belt.operations.applications.project.RemovalScope;
 import belt.operations.applications.service.DeploymentProblem;
 import belt.operations.applications.stack.AnonymousVolumes;
-import belt.operations.applications.stack.EnvironmentLabel;
 import belt.operations.applications.stack.LiveStack;
 import belt.operations.applications.stack.image.TagRecorder;
 import belt.operations.data.DataWiring;
@@ -76,7 +77,7 @@ final class ComposeDown implements Command {
                                 "belt compose down -v -y --accept-risk data-loss",
                                 "also delete the volumes, without prompting")
                         .note(
-                                "External volumes and the data in bind mounts are never deleted. Without -v, the releases and their secrets are kept for rollbacks.");
+                                "External volumes and the data in bind mounts are never deleted. Without -v, the releases and their secrets are kept for rollbacks. A preview is always removed with its data.");
         return project.addTo(spec);
     }
 
@@ -91,7 +92,14 @@ final class ComposeDown implements Command {
             return undoAdoption(call, name, adopter);
         }
         LiveStack live = LiveStack.of(manager);
-        EnvironmentLabel.requireSelected(live, name, call.io().environment().environmentName());
+        Optional<ProjectPreview> preview = manager.projectPreviews().find(name);
+        if (preview.isPresent() && call.arguments().isEmpty()) {
+            var whole = new PreviewDown(call, preview.get());
+            return Execution.of(call, whole.planned())
+                    .namingCluster()
+                    .showing(call.out()::applied)
+                    .run(whole::execute);
+        }
         Optional<StackReleases> releases = manager.resources().find(StackReleases.KIND, name);
         RemovalScope scope = scope(call, live.of(name), releases.orElse(StackReleases.NONE));
         boolean orphans = call.has(removeOrphans) || project.removesOrphans(call);

@@ -5,12 +5,17 @@ import belt.cli.command.Globals;
 import belt.cli.command.Opt;
 import belt.cli.command.PlanHeading;
 import belt.cli.command.Spec;
+import belt.cli.command.stack.DeployRun;
 import belt.cli.problem.CliProblem;
 import belt.client.ClusterClient;
 import belt.client.ServiceSummary;
 import belt.core.BeltException;
+import belt.model.state.PreviewRequest;
+import belt.model.state.ProjectPreview;
 import belt.operations.applications.compose.Compose;
+import belt.operations.applications.compose.ComposeProblem;
 import belt.operations.applications.compose.Reading;
+import belt.operations.applications.compose.StoredNames;
 import belt.operations.applications.deploy.Application;
 import belt.operations.applications.project.FormerStack;
 import belt.operations.applications.project.ProjectPlan;
@@ -19,13 +24,17 @@ import belt.operations.applications.stack.LiveStack;
 import belt.operations.applications.stack.PullPolicy;
 import belt.operations.applications.stack.StackSpec;
 import belt.operations.applications.stack.image.Images;
+import belt.operations.applications.stack.image.KnownImages;
 import belt.operations.applications.stack.image.PublishedImages;
 import belt.operations.applications.stack.image.RunImages;
+import belt.operations.applications.stack.planner.PreviewStack;
 import belt.operations.applications.stack.planner.StackPlanner;
 import belt.operations.workspace.invocation.Risks;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 
@@ -57,6 +66,8 @@ final class DeployOptions {
                     .help("send your registry credentials even for public images");
 
     private final boolean oneOff;
+    private final PreviewLogin login = new PreviewLogin();
+    private boolean hasHeading;
 
     /// @param oneOff whether the command is `compose run`
     DeployOptions(boolean oneOff) {
@@ -66,7 +77,8 @@ final class DeployOptions {
     record Planned(Application application, ProjectPlan project) {}
 
     Spec addTo(Spec spec) {
-        return spec.options(noDeps, build, pull, quietPull, removeOrphans, registryAuth);
+        return spec.options(
+                noDeps, build, pull, quietPull, removeOrphans, registryAuth, DeployRun.NO_SNAPSHOT);
     }
 
     /// Ignores `BELT_NO_BUILD`, which tells the launcher not to build belt itself.
@@ -84,21 +96,41 @@ final class DeployOptions {
             boolean recreate,
             Consumer<Compose> overrides)
             throws InterruptedException {
-        Application application;
+        Reading.Reader<Application> reader =
+                stored ->
+                        read(call, project, project.readStrictly(call, targets, stored), overrides);
+        Application application = null;
         ClusterClient manager;
         try (var connection = new EarlyConnection(call, project)) {
-            application =
-                    Reading.of(
-                            stored ->
-                                    read(
-                                            call,
-                                            project,
-                                            project.readStrictly(call, targets, stored),
-                                            overrides),
-                            () -> Reading.storedNames(connection.await(), project.name(call)));
-            application.compose().notices().forEach(call.out()::warnOnce);
-            PlanHeading.show(call, application.compose(), application.spec().services().values());
+            if (project.findPreview().isEmpty()) {
+                try {
+                    application =
+                            Reading.of(
+                                    reader,
+                                    () ->
+                                            Reading.storedNames(
+                                                    connection.await(), project.name(call)));
+                    application.compose().notices().forEach(call.out()::warnOnce);
+                } catch (BeltException.InvalidInput e) {
+                    // A preview does without some variables, such as the password of a backup.
+                    if (e.code() != ComposeProblem.VARIABLE
+                            || !isPreview(connection, project.name(call))) {
+                        throw e;
+                    }
+                }
+            }
             manager = connection.await();
+        }
+        Optional<ProjectPreview> opened = manager.projectPreviews().find(project.name(call));
+        if (application == null || opened.isPresent()) {
+            PreviewRequest preview =
+                    project.findPreview().orElseGet(() -> opened.orElseThrow().request());
+            project.usePreview(call, preview);
+            application = readPreview(call, manager, preview, reader);
+        }
+        if (!hasHeading) {
+            PlanHeading.show(call, application.compose(), application.spec().services().values());
+            hasHeading = true;
         }
         Compose compose = application.compose();
         if (call.has(build)) {
@@ -131,9 +163,15 @@ final class DeployOptions {
                         ? ProjectOptions.scoped(
                                 spec, targets.isEmpty() ? compose.services() : targets)
                         : Set.of();
+        Application pulling = application.withPulls(pulls(call, spec, targets));
         ProjectPlan plan =
-                application
-                        .withPulls(pulls(call, spec, targets))
+                project.findPreview()
+                        .filter(PreviewRequest::release)
+                        .map(rehearsal ->
+                                pulling.withSpec(
+                                        KnownImages.asIn(
+                                                rehearsal.source(), manager, pulling.spec(), live)))
+                        .orElse(pulling)
                         .plan(manager, live, options, recreated);
         if (!plan.orphans().isEmpty() && !call.has(removeOrphans)) {
             call.out()
@@ -145,7 +183,42 @@ final class DeployOptions {
                                                     .toList())
                                     + "; --remove-orphans removes them");
         }
+        if (opened.isPresent() && !call.planning()) {
+            login.show(call, spec.name());
+        }
         return new Planned(application, plan);
+    }
+
+    private static boolean isPreview(EarlyConnection connection, String project)
+            throws InterruptedException {
+        try {
+            return connection.await().projectPreviews().find(project).isPresent();
+        } catch (BeltException _) {
+            return false;
+        }
+    }
+
+    /// Only a closed preview has the stored secrets of its source.
+    private Application readPreview(
+            Call call,
+            ClusterClient manager,
+            PreviewRequest preview,
+            Reading.Reader<Application> reader)
+            throws InterruptedException {
+        Set<String> ofSource = Reading.storedNames(manager, preview.source());
+        var stored = new HashSet<>(Reading.storedNames(manager, preview.stack()));
+        if (preview.closed()) {
+            stored.addAll(ofSource);
+        }
+        Application read = reader.read(StoredNames.assuming(stored, ofSource));
+        read.compose().notices().forEach(call.out()::warnOnce);
+        var stack =
+                new PreviewStack(
+                        preview,
+                        read.spec(),
+                        login.choose(call, preview, read.spec(), LiveStack.of(manager)));
+        stack.requireSecrets(stored);
+        return read.inPreview(stack);
     }
 
     private Application read(

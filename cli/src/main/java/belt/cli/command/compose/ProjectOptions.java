@@ -2,12 +2,14 @@ package belt.cli.command.compose;
 
 import belt.cli.command.Call;
 import belt.cli.command.Opt;
+import belt.cli.command.ProjectSelection;
 import belt.cli.command.Spec;
 import belt.client.ClusterClient;
 import belt.client.ServiceSummary;
 import belt.core.BeltException;
 import belt.model.ProjectMount;
 import belt.model.SecretReferences;
+import belt.model.state.PreviewRequest;
 import belt.operations.applications.ApplicationsWiring;
 import belt.operations.applications.compose.Compose;
 import belt.operations.applications.compose.ComposeFiles;
@@ -16,6 +18,7 @@ import belt.operations.applications.compose.ProjectReader;
 import belt.operations.applications.compose.Reading;
 import belt.operations.applications.compose.StoredNames;
 import belt.operations.applications.project.DeployedProject;
+import belt.operations.applications.stack.EnvironmentLabel;
 import belt.operations.applications.stack.StackSpec;
 import belt.operations.workspace.invocation.Environment;
 import java.nio.file.Path;
@@ -43,6 +46,8 @@ public final class ProjectOptions {
 
     /// Kept, because standard input can be read only once.
     private @Nullable ProjectReader reader;
+
+    private @Nullable PreviewRequest preview;
 
     public ProjectOptions() {
         this("-f, --file", "-p, --project-name");
@@ -75,6 +80,23 @@ public final class ProjectOptions {
                 .variable(ProjectReader.NAME_VARIABLE)
                 .map(ProjectReader::requireName)
                 .orElseGet(() -> reader(call).name());
+    }
+
+    /// From now on, these options select a preview of the project in the same files.
+    void usePreview(Call call, PreviewRequest request) {
+        reader = reader(call).forPreview(request);
+        preview = request;
+    }
+
+    Optional<PreviewRequest> findPreview() {
+        return Optional.ofNullable(preview);
+    }
+
+    /// That of the project's files, or else the working directory.
+    Path directory(Call call) {
+        return ComposeFiles.find(request(call), environment(call))
+                .map(ComposeFiles::directory)
+                .orElse(call.io().directory());
     }
 
     /// Whether the project is identified by its name alone, whatever files there may be.
@@ -146,14 +168,17 @@ public final class ProjectOptions {
         }
     }
 
-    /// For subcommands that change the project or run something in it.
-    public void requireUnambiguousCluster(Call call) {
-        ProjectCluster.requireUnambiguous(
-                call,
-                () ->
-                        ComposeFiles.find(request(call), environment(call))
-                                .map(ComposeFiles::directory)
-                                .orElse(call.io().directory()));
+    /// For subcommands that change the project or run something in it. Also refuses a project of another environment.
+    public void requireUnambiguousCluster(Call call) throws InterruptedException {
+        ProjectCluster.requireUnambiguous(call, () -> directory(call));
+        // Deployments and stored secrets check the label in the state that they plan with.
+        if (call.spec().name().startsWith("compose ") && !ProjectSelection.deploys(call.spec())) {
+            String project = name(call);
+            EnvironmentLabel.requireSelected(
+                    call.apis().recentManager().services().list(),
+                    project,
+                    call.io().environment().environmentName());
+        }
     }
 
     DeployedProject deployed(Call call) {
@@ -208,7 +233,9 @@ public final class ProjectOptions {
     Environment environment(Call call) {
         Environment own = call.io().environment();
         Environment named =
-                call.find(name)
+                findPreview()
+                        .map(PreviewRequest::stack)
+                        .or(() -> call.find(name))
                         .map(value -> own.with(ProjectReader.NAME_VARIABLE, value))
                         .orElse(own);
         return call.get(profiles).isEmpty()

@@ -3,7 +3,9 @@ package belt.cli.command.stack;
 import belt.cli.command.Call;
 import belt.cli.command.Execution;
 import belt.cli.command.LockedRun;
+import belt.cli.command.Opt;
 import belt.cli.command.PlanReview;
+import belt.cli.command.service.MaintenanceNotice;
 import belt.cli.command.service.RouteReport;
 import belt.cli.term.Interrupts;
 import belt.core.BeltException;
@@ -21,6 +23,7 @@ import belt.operations.applications.service.DeploymentProblem;
 import belt.operations.applications.stack.StackSpec;
 import belt.operations.applications.stack.image.ImageLogins;
 import belt.operations.applications.stack.plan.StackPlan;
+import belt.operations.applications.stack.snapshot.SnapshotPlanner;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.invocation.Risk;
 import belt.operations.workspace.plan.Exclusive;
@@ -34,6 +37,10 @@ import org.jspecify.annotations.Nullable;
 
 /// Prints a deployment and asks its questions, for every command that deploys or rolls back a single stack.
 public final class DeployRun {
+    public static final Opt<Boolean> NO_SNAPSHOT =
+            Opt.flag("--no-snapshot")
+                    .help("do not copy volumes before a migration or a change of image");
+
     private final Call call;
     private final StackSpec stack;
     private final StackPlan plan;
@@ -54,8 +61,16 @@ public final class DeployRun {
         this.logins = logins;
     }
 
-    public static DeployRun of(Call call, Application application, StackPlan plan) {
-        return new DeployRun(call, application.spec(), plan, application.logins());
+    /// The command must have the option {@link #NO_SNAPSHOT}.
+    public static DeployRun of(Call call, Application application, StackPlan plan)
+            throws InterruptedException {
+        return new DeployRun(
+                call,
+                application.spec(),
+                call.has(NO_SNAPSHOT) || application.isPreview()
+                        ? plan
+                        : SnapshotPlanner.addTo(plan, call.apis().recentManager()),
+                application.logins());
     }
 
     /// Makes the deployment's success depend on these services.
@@ -80,6 +95,7 @@ public final class DeployRun {
     int run(UnaryOperator<Execution> questions, Execution.Work afterwards)
             throws InterruptedException {
         var applications = new ApplicationsWiring(call.invocation());
+        MaintenanceNotice.show(call, call.apis().recentManager(), plan.stack());
         Deployment deployment = applications.deployer(logins).check(plan, stack);
 
         // Consent to an unprotected route must not open ports that were left closed.
@@ -187,7 +203,7 @@ public final class DeployRun {
     /// Waits for the services that {@link #awaiting} has named.
     ///
     /// @return their specs
-    List<ServiceSpec> awaitServices() throws InterruptedException {
+    public List<ServiceSpec> awaitServices() throws InterruptedException {
         if (submission == null) {
             return await(call, plan, services, until);
         }

@@ -55,6 +55,7 @@ public final class StackDeploy implements Command {
                         resolve,
                         registryAuth,
                         backupsOnly,
+                        DeployRun.NO_SNAPSHOT,
                         detach)
                 .example(
                         "belt stack deploy -c compose.yaml shop", "show the changes and apply them")

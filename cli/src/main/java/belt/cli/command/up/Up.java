@@ -10,6 +10,7 @@ import belt.cli.command.Opt;
 import belt.cli.command.PlanHeading;
 import belt.cli.command.Spec;
 import belt.cli.command.UnusedOptions;
+import belt.cli.command.stack.DeployRun;
 import belt.core.BeltException;
 import belt.model.group.GroupLabels;
 import belt.operations.Progress;
@@ -67,7 +68,7 @@ final class Up implements Command {
                         .askingManager()
                         .arguments(FileArgument.SYNTAX)
                         .executingItsPlan()
-                        .options(registryAuth, render, showSecrets)
+                        .options(registryAuth, DeployRun.NO_SNAPSHOT, render, showSecrets)
                         .example("belt up", "apply belt.yaml in the current directory")
                         .example("belt up quickstart", "start the bundled example")
                         .example(
@@ -110,6 +111,9 @@ final class Up implements Command {
         PlanHeading.showEnvironment(call, file.source().project().environment());
         List<ProviderType> needs = FileProviders.of(call, file);
         ComposePart compose = readProject(call, file);
+        if (call.has(DeployRun.NO_SNAPSHOT)) {
+            compose.skipSnapshots();
+        }
         PlanHeading.show(
                 call, file.source().project(), compose.findCompose(), compose.definedServices());
 

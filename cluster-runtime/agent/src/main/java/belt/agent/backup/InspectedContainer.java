@@ -28,6 +28,14 @@ record InspectedContainer(JsonObject json) {
         return json.flag("State", "Running");
     }
 
+    boolean isPaused() {
+        return json.flag("State", "Paused");
+    }
+
+    boolean isRestarting() {
+        return json.flag("State", "Restarting");
+    }
+
     Instant lastRunning() {
         return isRunning() ? Instant.MAX : json.time("State", "FinishedAt");
     }

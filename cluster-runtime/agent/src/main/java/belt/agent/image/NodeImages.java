@@ -13,6 +13,7 @@ import belt.engine.EngineProblem;
 import belt.model.ImageStatus;
 import belt.model.ImageSummary;
 import belt.model.NodeId;
+import belt.model.image.BuildStream;
 import belt.model.image.BuilderInfo;
 import belt.model.image.ClusterImage;
 import belt.model.image.CopiedFile;
@@ -241,6 +242,7 @@ public final class NodeImages {
         try {
             switch (order) {
                 case ImageMessage.PrepareImages images -> prepare(images);
+                case ImageMessage.DropImage drop -> drop(drop, current.exchange().store());
                 case ImageMessage.KeepCopy copy ->
                         current.copies()
                                 .keep(
@@ -252,6 +254,36 @@ public final class NodeImages {
             String reason = Objects.requireNonNullElse(e.getMessage(), e.toString());
             return new ImageMessage.OrderResult(
                     order.number(), reason, e instanceof BeltException.Unreachable);
+        }
+    }
+
+    /// @throws BeltException.Unreachable while the image, or the store, is in use
+    private void drop(ImageMessage.DropImage order, ImageStore store)
+            throws IOException, InterruptedException {
+        for (String name : order.names()) {
+            store.untag(name);
+        }
+        Instant before = order.addedBefore();
+        boolean done =
+                before == null
+                        || store.whileUnused(() -> {
+                            if (store.find(order.digest())
+                                    .filter(image ->
+                                            image.summary().tags().isEmpty()
+                                                    && !image.added().isAfter(before))
+                                    .isEmpty()) {
+                                return true;
+                            }
+                            if (!removeFromEngine(order.digest())) {
+                                return false;
+                            }
+                            store.remove(order.digest());
+                            store.sweep();
+                            return true;
+                        });
+        if (!done) {
+            throw new BeltException.Unreachable(
+                    NodeImageProblem.UNAVAILABLE, "image " + order.digest() + " is in use");
         }
     }
 
@@ -395,7 +427,8 @@ public final class NodeImages {
     private String adopt(String id) throws IOException, InterruptedException {
         ImageStore store = exchange().store();
         if (store.find(id).isPresent()) {
-            return id;
+            // dates it again, so that it does not go with a preview that has built the same
+            return store.add(id).digest();
         }
         try {
             Path known = engineRoot;

@@ -7,6 +7,7 @@ import belt.model.DiskOrder;
 import belt.model.LocalVolume;
 import belt.model.NodeId;
 import belt.model.NodeVolumes;
+import belt.model.SnapshotCopy;
 import belt.model.TaskVolume;
 import belt.model.VolumeClaim;
 import belt.model.VolumeIdentity;
@@ -21,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Brings the volumes on this node in line with their claims, and carries out the orders of handovers. Not thread-safe.
+/// Brings the volumes on this node in line with their claims, and carries out the orders of handovers and snapshots. Not thread-safe.
 public final class ClaimReconciler {
     private static final Logger LOG = LoggerFactory.getLogger(ClaimReconciler.class);
 
@@ -128,11 +129,23 @@ public final class ClaimReconciler {
                             "volume " + claim.volume() + " is not ready: " + e.getMessage());
                 }
             }
+            changed |= keepSnapshots(reply);
             results = carryOut(reply, held, failures);
             if ((!changed && results.isEmpty()) || round == MAX_ROUNDS) {
                 disk.expire(reply.claims(), reply.conflicts().keySet());
                 return new Outcome(node, held, reply, failures);
             }
+        }
+    }
+
+    /// A snapshot that cannot be deleted must not keep tasks from starting.
+    private boolean keepSnapshots(VolumeMessage.VolumeClaims reply) throws InterruptedException {
+        SnapshotCopy.Wanted wanted = reply.snapshots();
+        try {
+            return wanted != null && disk.keepSnapshots(wanted);
+        } catch (BeltException e) {
+            LOG.warn("{}", e.getMessage());
+            return false;
         }
     }
 
@@ -156,7 +169,7 @@ public final class ClaimReconciler {
                 throw e;
             } catch (BeltException e) {
                 LOG.warn(
-                        "the handover of volume {} failed on this node: {}",
+                        "an order for volume {} failed on this node: {}",
                         order.volume(),
                         e.getMessage());
                 results.add(new DiskOrder.Result(order.id(), String.valueOf(e.getMessage())));

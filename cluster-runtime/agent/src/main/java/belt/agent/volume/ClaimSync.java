@@ -78,6 +78,7 @@ public final class ClaimSync implements VolumeCheck, AutoCloseable {
 
     public void start() {
         if (disk != null) {
+            disk.whenOrderFinishes(this::changed);
             schedulePoll(disk);
         }
     }
@@ -112,8 +113,8 @@ public final class ClaimSync implements VolumeCheck, AutoCloseable {
         return new DiskOrder.Result(
                 order.id(),
                 switch (order.kind()) {
-                    case CHECK_UNUSED, RETIRE, DISCARD -> "";
-                    case RESTAGE, REPLACE_PATH, CHECK_ACTIVE ->
+                    case CHECK_UNUSED, RETIRE, DISCARD, DELETE -> "";
+                    case RESTAGE, REPLACE_PATH, CHECK_ACTIVE, SNAPSHOT ->
                             "this node has no engine, so it cannot store volumes";
                 });
     }

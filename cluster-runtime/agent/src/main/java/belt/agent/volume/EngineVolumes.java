@@ -8,11 +8,14 @@ import belt.engine.EngineVolume;
 import belt.engine.VolumeCatalog;
 import belt.model.DiskOrder;
 import belt.model.InactiveCopy;
+import belt.model.LocalVolume;
 import belt.model.Mount;
 import belt.model.NodeVolumes;
 import belt.model.ProjectMount;
 import belt.model.ServiceSpec;
 import belt.model.ServiceVolumes;
+import belt.model.SnapshotCopy;
+import belt.model.SnapshotCost;
 import belt.model.VolumeClaim;
 import belt.model.VolumeIdentity;
 import belt.model.VolumeWriter;
@@ -43,6 +46,7 @@ public final class EngineVolumes implements LocalVolumes {
     private final WriterListing writers;
     private final VolumeStaging staging;
     private final CopyExpiry expiry;
+    private final SnapshotOrders snapshots;
     private final SlowOrders slowOrders = new SlowOrders();
     private volatile @Nullable ClaimedPaths paths;
 
@@ -50,6 +54,10 @@ public final class EngineVolumes implements LocalVolumes {
     private volatile List<String> written = List.of();
 
     public EngineVolumes(DockerEngine engine, InstantSource clock) {
+        this(engine, clock, VolumeCopier.NONE);
+    }
+
+    public EngineVolumes(DockerEngine engine, InstantSource clock, VolumeCopier copier) {
         catalog = engine.volumes();
         compose = engine.compose();
         ports = new PortUsers(engine);
@@ -58,6 +66,7 @@ public final class EngineVolumes implements LocalVolumes {
         writers = new WriterListing(catalog, storage);
         staging = new VolumeStaging(catalog, storage, clock);
         expiry = new CopyExpiry(storage);
+        snapshots = new SnapshotOrders(catalog, storage, staging, copier, clock);
     }
 
     public VolumeStaging staging() {
@@ -179,6 +188,9 @@ public final class EngineVolumes implements LocalVolumes {
                 staging.replacePath(volume, identityOf(order));
                 yield true;
             }
+            case DELETE ->
+                    slowOrders.advance(
+                            order, () -> new PreviewVolumes(catalog, storage).delete(order));
             case RETIRE -> {
                 staging.retire(volume, order.identity());
                 yield true;
@@ -190,8 +202,29 @@ public final class EngineVolumes implements LocalVolumes {
                 staging.discardInBackground(volume, identityOf(order));
                 yield true;
             }
+            case SNAPSHOT -> snapshots.advance(order);
             case CHECK_ACTIVE -> throw new BeltException.Bug("only the claims answer " + order);
         };
+    }
+
+    @Override
+    public void whenOrderFinishes(Runnable listener) {
+        snapshots.whenFinished(listener);
+    }
+
+    @Override
+    public boolean keepSnapshots(SnapshotCopy.Wanted wanted) throws InterruptedException {
+        return snapshots.keep(wanted);
+    }
+
+    public SnapshotCost snapshotCost(String volume) throws InterruptedException {
+        return snapshots.measure(
+                volume,
+                volume.contains(ProjectMount.VOLUME_INFIX)
+                        && listing.list()
+                                .find(volume)
+                                .filter(LocalVolume::hasOnlyShippedFiles)
+                                .isPresent());
     }
 
     private static VolumeIdentity identityOf(DiskOrder order) {

@@ -3,6 +3,7 @@ package belt.agent.volume;
 import belt.model.DiskOrder;
 import belt.model.NodeVolumes;
 import belt.model.ServiceSpec;
+import belt.model.SnapshotCopy;
 import belt.model.VolumeClaim;
 import belt.model.VolumeIdentity;
 import belt.model.VolumeWriters;
@@ -43,6 +44,16 @@ public interface LocalVolumes {
     /// @return false if the order has to wait for a container to stop, or for work in the background
     /// @throws belt.core.BeltException if it fails
     boolean carryOut(DiskOrder order) throws InterruptedException;
+
+    /// Sets the listener that is told when an order has finished in the background.
+    default void whenOrderFinishes(Runnable listener) {}
+
+    /// Abandons and deletes all other snapshots. Call it before the orders of the same reply.
+    ///
+    /// @return whether one was deleted
+    default boolean keepSnapshots(SnapshotCopy.Wanted wanted) throws InterruptedException {
+        return false;
+    }
 
     /// Lets staged and retained copies age, and deletes the expired ones in the background. Call it periodically.
     ///

@@ -145,7 +145,10 @@ public final class VolumeStaging {
 
     /// The same without waiting until the files are deleted.
     void discardInBackground(String volume, VolumeIdentity identity) throws InterruptedException {
-        List<StagingDirectory> discarded = moveToTrash(volume, identity);
+        emptyTrashInBackground(moveToTrash(volume, identity));
+    }
+
+    void emptyTrashInBackground(List<StagingDirectory> discarded) {
         Thread.ofVirtual()
                 .name("volume-trash")
                 .start(() -> {
@@ -396,6 +399,18 @@ public final class VolumeStaging {
                             + volume
                             + " already has a complete copy with the identity "
                             + identity.copy());
+        }
+    }
+
+    /// Why a copy of a volume could not become its content again; empty if it could.
+    Optional<String> findRevertObstacle(String volume) throws IOException, InterruptedException {
+        try {
+            requireReplaceable(volume);
+            findAdopted(volume, VolumeIdentity.create())
+                    .ifPresent(AdoptedRestore::requireReplaceable);
+            return Optional.empty();
+        } catch (BeltException.Conflict e) {
+            return Optional.of(String.valueOf(e.getMessage()).split(";", 2)[0]);
         }
     }
 

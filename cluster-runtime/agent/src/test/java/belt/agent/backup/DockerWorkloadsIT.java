@@ -74,7 +74,8 @@ class DockerWorkloadsIT {
                         new EngineVolumes(engine.engine, Clock.systemUTC()),
                         new TaskId(RandomId.next()),
                         directory,
-                        _ -> {});
+                        _ -> {},
+                        new PauseLocks());
     }
 
     @AfterEach

@@ -4,6 +4,7 @@ import belt.core.ShellWords;
 import belt.model.health.ClusterProblem;
 import belt.model.health.ProblemKind;
 import belt.model.health.ServiceCause;
+import belt.model.state.ProjectPreview;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -51,6 +52,13 @@ record Condition(
 
     Condition withProgress(long other) {
         return new Condition(kind, subject, owner, message, command, threshold, other);
+    }
+
+    /// Nobody is to be called because a preview is broken.
+    boolean concerns(ProjectPreview preview) {
+        return owner.startsWith(preview.stack() + "_")
+                || (kind == ProblemKind.DNS_FAILING
+                        && preview.holdings().hosts().contains(subject));
     }
 
     ClusterProblem.Key key() {

@@ -14,6 +14,7 @@ import belt.model.ServiceSpec;
 import belt.model.TaskRuntime;
 import belt.model.image.BuilderInfo;
 import belt.model.image.ClusterImage;
+import belt.model.state.ProjectPreview;
 import belt.store.View;
 import java.time.Duration;
 import java.time.Instant;
@@ -321,7 +322,10 @@ final class ImageRouting {
                         each.ordered.values().removeIf(at -> at.plus(ORDER_AGAIN).isBefore(now)));
         var catalog = new ImageCatalog(holders.values(), view);
         Set<String> wanted = catalog.wanted(now);
-        catalog.list().stream()
+        var previews = PreviewImages.of(view, holders.values(), catalog);
+        view.resources(ProjectPreview.KIND)
+                .forEach(stored -> previews.drop(ProjectPreview.KIND.decode(stored), wanted));
+        previews.images().stream()
                 .map(ImageStatus::image)
                 .filter(image -> wanted.contains(image.digest()))
                 .forEach(image ->
@@ -343,6 +347,14 @@ final class ImageRouting {
         } else if (keeper.ordered.putIfAbsent(image.digest(), now) == null) {
             keeper.link.send(new ImageMessage.KeepImage(image));
         }
+    }
+
+    /// See {@link ImageTracker#drop}.
+    boolean drop(View view, ProjectPreview preview) {
+        return isComplete(view)
+                && PreviewImages.of(
+                                view, holders.values(), new ImageCatalog(holders.values(), view))
+                        .drop(preview, new HashSet<>());
     }
 
     /// See {@link ImageTracker#name}.

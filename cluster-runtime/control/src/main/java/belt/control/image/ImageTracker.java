@@ -9,6 +9,7 @@ import belt.model.ImageSummary;
 import belt.model.NodeId;
 import belt.model.ServiceSpec;
 import belt.model.image.ClusterImage;
+import belt.model.state.ProjectPreview;
 import belt.store.Store;
 import belt.store.View;
 import java.time.Duration;
@@ -68,6 +69,13 @@ public final class ImageTracker implements ImagePreparer, AutoCloseable {
     public boolean name(ClusterImage image) {
         var result = new CompletableFuture<Boolean>();
         inbox.add(view -> result.complete(routing.name(view, image)));
+        return result.completeOnTimeout(false, QUERY_SECONDS, TimeUnit.SECONDS).join();
+    }
+
+    /// Tells the nodes to delete the images that only a preview has used, and returns whether none of them has one left.
+    public boolean drop(ProjectPreview preview) {
+        var result = new CompletableFuture<Boolean>();
+        inbox.add(view -> result.complete(routing.drop(view, preview)));
         return result.completeOnTimeout(false, QUERY_SECONDS, TimeUnit.SECONDS).join();
     }
 

@@ -17,6 +17,7 @@ import belt.store.Store;
 import belt.store.TxResult;
 import belt.store.View;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -51,8 +52,10 @@ public final class NetworkOps {
                 .ifPresent(ingress -> commit.of(new Action.PutNetwork(ingress, 0)));
         String id = RandomId.next();
         while (true) {
+            var actions = new ArrayList<>(store.read(view -> new PreviewChecks(view).admit(spec)));
             Network network = store.read(view -> allocated(view, id, spec));
-            if (commit.of(new Action.PutNetwork(network, 0)) instanceof TxResult.Committed) {
+            actions.addFirst(new Action.PutNetwork(network, 0));
+            if (commit.of(actions.toArray(Action[]::new)) instanceof TxResult.Committed) {
                 return store.read(view -> view.network(id)).orElse(network);
             }
             // another network was stored in the meantime: the next attempt avoids its subnets, or

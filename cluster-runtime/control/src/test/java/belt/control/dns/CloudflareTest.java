@@ -3,8 +3,11 @@ package belt.control.dns;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import belt.control.project.PreviewCluster;
 import belt.model.Availability;
 import belt.model.Node;
+import belt.model.ServiceId;
+import belt.model.state.ProjectPreview;
 import belt.store.Action;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -65,6 +68,24 @@ class CloudflareTest extends DnsKeeperContract {
         assertThat(dns.problem("b.apps.shop.test")).contains("*.shop.test");
         assertPublished("c.lab.apps.shop.test");
         assertThat(dns.problem("c.lab.apps.shop.test")).contains("delegates lab.apps.shop.test");
+    }
+
+    @Test
+    void theRecordsOfAPreviewGoAsSoonAsItHasEnded() throws IOException {
+        dns.route("other.shop.test");
+        ServiceId web = dns.route(HOST);
+        Instant now = dns.cluster.clock.instant();
+        ProjectPreview preview = PreviewCluster.ready("pr", now).ending(now);
+        dns.world.put(
+                ProjectPreview.KIND,
+                "pr",
+                preview.withHoldings(
+                        preview.holdings()
+                                .adding(List.of(), List.of(HOST, "other.shop.test"), List.of())));
+        dns.world.services.remove(web);
+        dns.pass();
+        assertPublished(HOST);
+        assertPublished("other.shop.test", 1, 2);
     }
 
     @Test

@@ -4,8 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import belt.control.Specs;
 import belt.control.SteppedCluster;
+import belt.control.ops.ResourceOps;
+import belt.control.project.PreviewCluster;
+import belt.core.StackLabel;
 import belt.model.Cluster;
 import belt.model.OperatorCertificate;
+import belt.model.ResourceChange;
 import belt.model.RestartCondition;
 import belt.model.RestartPolicy;
 import belt.model.ServiceId;
@@ -30,6 +34,8 @@ import belt.model.state.GroupAction;
 import belt.model.state.GroupPolicy;
 import belt.model.state.GroupStatus;
 import belt.model.state.HostCertificate;
+import belt.model.state.Maintenance;
+import belt.model.state.ProjectPreview;
 import belt.store.Action;
 import java.time.Duration;
 import java.time.Instant;
@@ -124,6 +130,16 @@ class HealthMonitorTest {
     }
 
     @Test
+    void aBrokenPreviewCallsNobody() {
+        world.put(ProjectPreview.KIND, "pr", PreviewCluster.ready("pr", cluster.clock.instant()));
+        cluster.create(
+                on("nowhere", Specs.replicated("pr_web", 1))
+                        .withLabel("belt.route.1.host", "pr.test"));
+        cluster.create(on("nowhere", Specs.replicated("prod_web", 1)));
+        world.expect(900, "started service-below-replicas prod_web");
+    }
+
+    @Test
     void aNodeThatStaysDownIsReportedWithItsServiceInOneMessage() {
         cluster.create(on("w1", Specs.replicated("db", 1)));
         cluster.create(Specs.global("agent"));
@@ -182,6 +198,29 @@ class HealthMonitorTest {
         cluster.up(world.worker);
         cluster.scale(web, 0);
         world.expect(90, "resolved route-no-proxy a.test/", "started route-no-backend a.test/");
+    }
+
+    @Test
+    void aRouteInMaintenanceNeedsNoBackend() {
+        ServiceId web = routed(false);
+        cluster.update(web, cluster.service(web).spec().withLabel(StackLabel.NAME, "shop"));
+        cluster.propose(
+                new Action.PutResource(
+                        Maintenance.KIND.encode("shop", Maintenance.OFF.switched(true, List.of())),
+                        0));
+        cluster.scale(web, 0);
+        world.expect(120);
+        new ResourceOps(cluster.store, cluster.log)
+                .apply(
+                        ResourceChange.remove(
+                                Maintenance.KIND,
+                                "shop",
+                                cluster.store.<Long>read(view ->
+                                        view.resource(Maintenance.KIND, "shop")
+                                                .orElseThrow()
+                                                .meta()
+                                                .version())));
+        world.expect(90, "started route-no-backend a.test/");
     }
 
     @Test

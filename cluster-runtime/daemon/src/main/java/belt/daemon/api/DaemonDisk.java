@@ -6,6 +6,7 @@ import belt.core.BeltException;
 import belt.http.swarm.node.NodeDisk;
 import belt.model.InactiveCopy;
 import belt.model.NodeVolumes;
+import belt.model.SnapshotCost;
 import belt.model.StagedCopy;
 import belt.model.VolumeIdentity;
 import java.util.List;
@@ -24,6 +25,11 @@ public record DaemonDisk(Optional<EngineVolumes> volumes) implements NodeDisk {
     @Override
     public List<InactiveCopy> copies() throws InterruptedException {
         return volumes.isEmpty() ? List.of() : volumes.get().copies();
+    }
+
+    @Override
+    public SnapshotCost snapshotCost(String volume) throws InterruptedException {
+        return require().snapshotCost(volume);
     }
 
     @Override

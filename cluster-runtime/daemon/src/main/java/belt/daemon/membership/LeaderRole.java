@@ -24,6 +24,7 @@ import belt.control.ops.BackupOps;
 import belt.control.ops.NodeAttachments;
 import belt.control.ops.ServiceOps;
 import belt.control.ops.SpotDrain;
+import belt.control.project.ProjectPreviews;
 import belt.control.push.InfluxPush;
 import belt.control.roles.RaftMembership;
 import belt.control.roles.Roles;
@@ -53,6 +54,7 @@ public final class LeaderRole implements AutoCloseable {
     private final ExecutorService deploying =
             Executors.newThreadPerTaskExecutor(Thread.ofVirtual().name("deployment").factory());
     private final Deployments deployments;
+    private final ProjectPreviews previews;
     private final Dispatcher dispatcher;
     private final Roles roles;
     private final LogBroker logs = new LogBroker();
@@ -96,6 +98,8 @@ public final class LeaderRole implements AutoCloseable {
                         new LeaderSessions(images, volumes, queries),
                         clock,
                         deploying);
+        this.previews =
+                new ProjectPreviews(store, proposer, services, images::drop, clock, deploying);
         this.dispatcher = new Dispatcher(store, proposer, managers, logs, dispatching, clock);
         this.attachments = new NodeAttachments(store, proposer);
         this.roles = new Roles(store, proposer, membership, self);
@@ -118,7 +122,7 @@ public final class LeaderRole implements AutoCloseable {
     public void start() {
         dispatcher.watchManagers(this::isUnreachable);
         dispatcher.start();
-        loops.start(deployments.driver());
+        loops.start(deployments.driver(), previews.driver());
         roles.start();
         push.start();
         https.start();

@@ -50,9 +50,11 @@ import belt.http.swarm.service.DeploymentsApi;
 import belt.http.swarm.service.FilesApi;
 import belt.http.swarm.service.HandoversApi;
 import belt.http.swarm.service.PlacementApi;
+import belt.http.swarm.service.ProjectPreviewsApi;
 import belt.http.swarm.service.RandomName;
 import belt.http.swarm.service.RouteProbeApi;
 import belt.http.swarm.service.ServicesApi;
+import belt.http.swarm.service.SnapshotCostsApi;
 import belt.http.swarm.service.TaskForwardApi;
 import belt.http.swarm.service.TasksApi;
 import belt.http.swarm.service.UsageApi;
@@ -112,6 +114,7 @@ public final class SwarmRoutes {
         new UpgradesApi(gate).addTo(router);
         new ServicesApi(gate, new RandomName(new SecureRandom())).addTo(router);
         new DeploymentsApi(gate).addTo(router);
+        new SnapshotCostsApi(gate).addTo(router);
         new TasksApi(gate).addTo(router);
         new TaskForwardApi(local).addTo(router);
         new NodeRelayApi(gate).addTo(router);
@@ -137,6 +140,7 @@ public final class SwarmRoutes {
         new ClusterUsageApi(gate).addTo(router);
         new ClaimsApi(gate).addTo(router);
         new HandoversApi(gate).addTo(router);
+        new ProjectPreviewsApi(gate).addTo(router);
         new VolumeBackupsApi(gate).addTo(router);
         new HistoryApi(gate).addTo(router);
         new ProblemsApi(gate).addTo(router);

@@ -14,6 +14,7 @@ import belt.model.backup.SnapshotPage;
 import belt.model.backup.VolumeHandover;
 import belt.model.deploy.DeploymentPart;
 import belt.model.deploy.DeploymentState;
+import belt.model.deploy.PendingSnapshot;
 import belt.model.dns.DnsSettings;
 import belt.model.dns.DnsStatus;
 import belt.model.dns.DnsWithdrawal;
@@ -38,6 +39,7 @@ public final class ResourceTypes {
                     AutoscalerCredentials.KIND,
                     BackupStatus.KIND,
                     ClusterRestore.KIND,
+                    DataSnapshot.KIND,
                     DeploymentPart.KIND,
                     DeploymentState.KIND,
                     DnsSettings.KIND,
@@ -55,6 +57,7 @@ public final class ResourceTypes {
                     HttpsKeyRotation.KIND,
                     ImageTags.KIND,
                     KernelSettings.KIND,
+                    Maintenance.KIND,
                     MigrationMarker.KIND,
                     MirrorLease.KIND,
                     MirrorPart.KIND,
@@ -63,7 +66,9 @@ public final class ResourceTypes {
                     OpenAdoption.KIND,
                     CompletedAdoption.KIND,
                     OperationRecord.KIND,
+                    PendingSnapshot.KIND,
                     PortUse.KIND,
+                    ProjectPreview.KIND,
                     ProxySettings.KIND,
                     RepositoryRequest.KIND,
                     RootSuccession.KIND,

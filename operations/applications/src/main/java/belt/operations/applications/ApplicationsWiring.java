@@ -12,6 +12,7 @@ import belt.operations.applications.deploy.DeploymentOperations;
 import belt.operations.applications.deploy.DeploymentPorts;
 import belt.operations.applications.deploy.DeploymentWait;
 import belt.operations.applications.deploy.PortRules;
+import belt.operations.applications.deploy.PreviewOperations;
 import belt.operations.applications.deploy.RecoveryCheck;
 import belt.operations.applications.image.ImageBuilds;
 import belt.operations.applications.image.ImageDelivery;
@@ -22,6 +23,7 @@ import belt.operations.applications.project.DeployedProject;
 import belt.operations.applications.relocation.ClaimReassigner;
 import belt.operations.applications.service.Convergence;
 import belt.operations.applications.service.LeaderReports;
+import belt.operations.applications.service.MaintenanceSwitch;
 import belt.operations.applications.service.ServedPorts;
 import belt.operations.applications.stack.StackSpec;
 import belt.operations.applications.stack.image.ImageLogins;
@@ -61,6 +63,14 @@ public final class ApplicationsWiring {
     public DeploymentOperations deploymentOperations() {
         return new DeploymentOperations(
                 access.apis(), access.polling(), convergence(), context.out());
+    }
+
+    public PreviewOperations previewOperations() {
+        return new PreviewOperations(access.apis(), access.polling(), convergence(), context.out());
+    }
+
+    public MaintenanceSwitch maintenanceSwitch() {
+        return new MaintenanceSwitch(access.apis(), access.polling(), context.out());
     }
 
     public ClaimReassigner claimReassigner() {

@@ -481,6 +481,7 @@ public final class MembershipWiring {
     public List<LeaderOperations> leaderOperations() {
         return List.of(
                 new ApplicationsWiring(context).deploymentOperations(),
+                new ApplicationsWiring(context).previewOperations(),
                 new DataWiring(context).handoverOperations(),
                 new DrainOperations(access.apis(), drainer(), context.environment().clock()),
                 upgradeOperations());

@@ -29,6 +29,7 @@ import belt.operations.applications.stack.image.Images;
 import belt.operations.applications.stack.merge.SpecHash;
 import belt.operations.applications.stack.plan.StackPlan;
 import belt.operations.applications.stack.planner.StackPlanner;
+import belt.operations.applications.stack.snapshot.SnapshotPlanner;
 import belt.operations.up.clusterfile.ClusterFile;
 import belt.operations.up.clusterfile.DnsEntry;
 import belt.operations.workspace.cluster.HelloSource;
@@ -62,6 +63,8 @@ public final class ComposePart {
 
     /// Whether the stack is named after its directory, which can change unintentionally.
     private final boolean unnamed;
+
+    private boolean snapshots = true;
 
     private ComposePart(
             ClusterFile file,
@@ -360,6 +363,10 @@ public final class ComposePart {
         return spec.isPresent() || former ? compared(apis) : List.of();
     }
 
+    public void skipSnapshots() {
+        snapshots = false;
+    }
+
     private List<StackPlan> compared(Apis apis) throws InterruptedException {
         ClusterClient manager = apis.manager().client();
         LiveStack live = LiveStack.of(manager);
@@ -387,7 +394,9 @@ public final class ComposePart {
                             service ->
                                     removed.contains(service.name())
                                             || service.labels().containsKey(SpecHash.LABEL));
-            plans.add(application.orElseThrow().plan(manager, live, options, Set.of()).whole());
+            StackPlan plan =
+                    application.orElseThrow().plan(manager, live, options, Set.of()).whole();
+            plans.add(snapshots ? SnapshotPlanner.addTo(plan, manager) : plan);
         }
         return plans;
     }

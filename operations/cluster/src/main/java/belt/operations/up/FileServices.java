@@ -6,6 +6,7 @@ import belt.model.ServiceVolumes;
 import belt.model.placement.HostFacts;
 import belt.operations.applications.relocation.PlannedNode;
 import belt.operations.applications.stack.ObjectName;
+import belt.operations.applications.stack.SnapshotOptOuts;
 import belt.operations.applications.stack.StackSource;
 import belt.operations.applications.stack.StackSpec;
 import belt.operations.applications.stack.merge.PartialOwnership;
@@ -56,6 +57,7 @@ final class FileServices {
                         Map.of(),
                         references(specs.values()),
                         unclaimed,
+                        SnapshotOptOuts.NONE,
                         List.of(),
                         List.of(),
                         new PartialOwnership(given)));

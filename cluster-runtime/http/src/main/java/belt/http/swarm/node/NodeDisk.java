@@ -2,6 +2,7 @@ package belt.http.swarm.node;
 
 import belt.model.InactiveCopy;
 import belt.model.NodeVolumes;
+import belt.model.SnapshotCost;
 import belt.model.StagedCopy;
 import belt.model.VolumeIdentity;
 import java.util.List;
@@ -12,6 +13,8 @@ public interface NodeDisk {
     NodeVolumes list() throws InterruptedException;
 
     List<InactiveCopy> copies() throws InterruptedException;
+
+    SnapshotCost snapshotCost(String volume) throws InterruptedException;
 
     StagedCopy stage(String volume, VolumeIdentity identity, Map<String, String> labels)
             throws InterruptedException;

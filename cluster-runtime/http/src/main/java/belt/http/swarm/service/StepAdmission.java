@@ -123,14 +123,24 @@ record StepAdmission(Exchange exchange, Store store, String stack) {
                                             file.name(),
                                             file.labels()));
             case ReserveClaim claim -> ClaimsApi.requireName(claim.volume());
+            case DeploymentStep.TakeSnapshot(var volumes) ->
+                    volumes.forEach(ClaimsApi::requireName);
             case DeploymentStep.PlaceClaim(var volume) -> ClaimsApi.requireName(volume);
             case StoreReleases(var releases) -> {
                 if (releases != null) {
                     ReleaseCheck.check(store, role(), stack, releases);
                 }
             }
-            case BeginAdoption _, OrderNode _, CommitAdoption _, FinishAdoption _, UndoAdoption _ ->
-                    role().require(Level.ADMIN, "adopting project " + stack);
+            case BeginAdoption _,
+                    OrderNode _,
+                    CommitAdoption _,
+                    FinishAdoption _,
+                    UndoAdoption _ -> {
+                role().require(Level.ADMIN, "adopting project " + stack);
+                if (store.read(view -> view.preview(stack)).isPresent()) {
+                    throw ApiError.badRequest("the preview " + stack + " cannot adopt containers");
+                }
+            }
             case Await(var expectations, _) when expectations.isEmpty() ->
                     throw ApiError.badRequest("a step waits for nothing");
             case SkipUnlessReplaced(_, int steps) when steps < 0 ->

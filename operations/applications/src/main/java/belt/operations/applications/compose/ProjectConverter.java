@@ -201,6 +201,7 @@ public final class ProjectConverter {
                         new BindConverter(compose).rootPaths(services.values()),
                         external,
                         volumes.optedOut(),
+                        volumes.withoutSnapshots(),
                         compose.inactive().entrySet().stream()
                                 .flatMap(each -> inactiveRoutes(each.getKey(), each.getValue()))
                                 .toList(),
