@@ -50,9 +50,9 @@ import java.util.stream.Stream;
 record PreviewRemoval(
         View view, ProjectPreview preview, Instant now, Duration idle, boolean imagesDropped) {
     /// How long a client is kept waiting for a node that is up, or for the DNS service.
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration WAIT_TIMEOUT = Duration.ofMinutes(2);
 
-    /// `docker stack rm` goes on to remove the files and networks, and fails if they are gone.
+    /// `docker stack rm` removes the files and networks next, and fails if they are gone.
     private static final Duration CLIENT_TURN = Duration.ofSeconds(2);
 
     private static final Duration RETRY = Duration.ofSeconds(15);
@@ -293,7 +293,7 @@ record PreviewRemoval(
                                 .anyMatch(disk ->
                                         disk.stage() != Disk.Stage.FAILED
                                                 && isAvailable(node(disk)));
-        if (busy && preview.state() == State.REMOVING && idle.compareTo(PATIENCE) < 0) {
+        if (busy && preview.state() == State.REMOVING && idle.compareTo(WAIT_TIMEOUT) < 0) {
             return List.of();
         }
         var left = new ArrayList<String>();
