@@ -82,7 +82,7 @@ public final class FailureReport {
         return NameRanges.abbreviate(nodes);
     }
 
-    private static Map<String, Object> data(BeltException problem, int exit) {
+    private Map<String, Object> data(BeltException problem, int exit) {
         var data = new LinkedHashMap<String, Object>();
         data.put("kind", "error");
         data.put("apiVersion", "belt/v1");
@@ -91,7 +91,7 @@ public final class FailureReport {
         data.put("message", String.valueOf(problem.getMessage()));
         problem.detail().ifPresent(detail -> data.put("detail", detail));
         data.put("fix", problem.code().fix());
-        problem.remedy().ifPresent(command -> data.put("try", command));
+        problem.remedy().ifPresent(command -> data.put("try", style.recommended(command)));
         if (problem instanceof BeltException.PartlyFailed partly) {
             data.put("nodesByReason", partly.nodesByReason());
         }

@@ -1,5 +1,6 @@
 package belt.client;
 
+import belt.model.Revision;
 import belt.core.json.JsonObject;
 import belt.model.AccessEvent;
 import belt.model.Deployment;
@@ -164,7 +165,17 @@ public record HistoryEntry(
                 : isRemoval() ? "remove" : "update";
     }
 
-    /// The deployment or rollback that this change is part of.
+    /// That of the release which its deployment has deployed or restored.
+public Revision revision() {
+return new Revision(document.text("Commit"),
+switch (document.text("Tree")) {
+case "clean" -> Revision.Tree.CLEAN;
+case "dirty" -> Revision.Tree.DIRTY;
+default -> Revision.Tree.UNCHECKED;
+});
+}
+
+/// The deployment or rollback that this change is part of.
     public Optional<Deployment> deployment() {
         return Deployment.find(document.text("Deployment"));
     }

@@ -7,7 +7,8 @@ import java.util.regex.Pattern;
 /// Identifies one deployment or rollback of a stack. The history stores it with each of its changes.
 ///
 /// @param id random
-public record Deployment(String stack, String id, boolean rollback) {
+/// @param revision of the release that it deploys or restores; not part of {@link #text}
+public record Deployment(String stack, String id, boolean rollback, Revision revision) {
     /// The request header that carries {@link #text}.
     public static final String HEADER = "X-Belt-Deployment";
 
@@ -17,7 +18,11 @@ public record Deployment(String stack, String id, boolean rollback) {
     private static final Pattern TEXT =
             Pattern.compile("(deploy|rollback) ([a-zA-Z0-9_.-]{1,200}) ([a-z0-9]{1,40})");
 
-    /// Reads {@link #text}; empty for anything else.
+    public Deployment(String stack, String id, boolean rollback) {
+this(stack, id, rollback, Revision.NONE);
+}
+
+/// Reads {@link #text}; empty for anything else.
     public static Optional<Deployment> find(String text) {
         Matcher words = TEXT.matcher(text);
         return words.matches()

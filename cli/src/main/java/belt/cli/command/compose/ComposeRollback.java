@@ -3,11 +3,11 @@ package belt.cli.command.compose;
 import belt.cli.command.Call;
 import belt.cli.command.Command;
 import belt.cli.command.Spec;
-import belt.cli.command.stack.RollbackRun;
+import belt.cli.command.stack.RollbackOptions;
 
 /// `belt compose rollback`.
 final class ComposeRollback implements Command {
-    private final RollbackRun rollback = new RollbackRun();
+    private final RollbackOptions rollback = new RollbackOptions();
     private final ProjectOptions project = new ProjectOptions();
 
     @Override
@@ -16,7 +16,7 @@ final class ComposeRollback implements Command {
                 Spec.of(
                                 Spec.Group.SERVICES,
                                 "compose rollback",
-                                "Roll back a Compose project to its previous release")
+                                "Roll back a Compose project to an earlier release")
                         .executingItsPlan()
                         .example(
                                 "belt compose rollback",
@@ -24,14 +24,17 @@ final class ComposeRollback implements Command {
                         .example(
                                 "belt compose rollback -p shop --plan",
                                 "preview a rollback without the Compose files")
-                        .note(
-                                "A rollback does not run jobs or restore data. See belt help releases.");
+                        .example("belt compose rollback --list", "list the releases")
+.example("belt compose rollback --to 3 --with-data", "restore release 3 and its data")
+.note("A rollback does not run jobs, and restores data only with --with-data. See belt help releases.");
         return project.addTo(rollback.addTo(spec));
     }
 
     @Override
     public int run(Call call) throws InterruptedException {
-        project.requireUnambiguousCluster(call);
+        if (!rollback.lists(call)) {
+project.requireUnambiguousCluster(call);
+}
         return rollback.run(call, project.name(call));
     }
 }

@@ -100,13 +100,19 @@ final class HistoryLs implements Command {
                                 + " partly "
                                 + (deployment.rollback() ? "rolled back" : "deployed")
                         : outcome(deployment, failed))
-                + (names.isEmpty() ? "" : ": ")
+                + commit(group)
++ (names.isEmpty() ? "" : ": ")
                 + names.entrySet().stream()
                         .map(kind -> Words.count(kind.getValue().size(), kind.getKey()))
                         .collect(Collectors.joining(", "));
     }
 
-    private static String outcome(Deployment deployment, boolean failed) {
+    /// A failure that the client has reported names no commit.
+private static String commit(ChangeGroup group) {
+return group.changes().stream().map(each -> each.revision().text()).filter(text -> !text.isEmpty()).findFirst().map(text -> " (" + text + ")").orElse("");
+}
+
+private static String outcome(Deployment deployment, boolean failed) {
         String done = deployment.rollback() ? " rolled back" : " deployed";
         String attempted = deployment.rollback() ? " failed to roll back" : " failed to deploy";
         return "stack " + deployment.stack() + (failed ? attempted : done);
@@ -160,7 +166,11 @@ final class HistoryLs implements Command {
                                                 each.rollback(),
                                                 "unfinished",
                                                 entry.isUnfinished()))));
-        data.putAll(entry.specsAsData());
+        if (!entry.revision().commit().isEmpty()) {
+data.put("commit", entry.revision().commit());
+data.put("tree", Words.lower(entry.revision().tree()));
+}
+data.putAll(entry.specsAsData());
         return data;
     }
 }

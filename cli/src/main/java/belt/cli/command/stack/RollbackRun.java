@@ -28,10 +28,6 @@ public final class RollbackRun {
         return spec.options(detach, registryAuth);
     }
 
-    public int run(Call call, String stack) throws InterruptedException {
-        return run(call, RollbackPlanner.plan(call.apis().manager().client(), stack));
-    }
-
     public int run(Call call, RollbackPlanner.Rollback rollback) throws InterruptedException {
         StackPlan plan = call.has(detach) ? rollback.plan().detached() : rollback.plan();
         String stack = plan.stack();
@@ -55,14 +51,19 @@ public final class RollbackRun {
                                     Expectation.of(failed, Expectation.Goal.UP, true).stream())
                             .toList());
         }
-        return deployment.run(
+        long number = rollback.target().release().number();
+rollback.target().entry().ifPresent(entry -> call.out().say(
+"restoring release %d%s, which %s deployed %s ago".formatted(number,
+entry.revision().commit().isEmpty() ? "" : " (" + entry.revision().text() + ")", entry.who(), ReleaseTable.age(entry.at(), call.io().clock().instant()))));
+var data = new RollbackData(call, stack, rollback.target());
+return deployment.run(
                 execution ->
                         execution
                                 .guarded(() ->
                                         RollbackChecks.checkImages(
                                                 manager, plan, call.risks()::accept))
-                                .asking("Roll back stack " + stack + "?"),
-                () -> {
+                                .guarded(data::confirm).asking("Roll back stack " + stack + "?"), () -> {
+data.report();
                     if (!call.has(detach)) {
                         deployment.awaitServices();
                         failed.forEach(name ->

@@ -6,7 +6,7 @@ import belt.cli.command.Spec;
 
 /// `belt stack rollback`.
 final class StackRollback implements Command {
-    private final RollbackRun rollback = new RollbackRun();
+    private final RollbackOptions rollback = new RollbackOptions();
 
     @Override
     public Spec spec() {
@@ -14,15 +14,16 @@ final class StackRollback implements Command {
                         Spec.of(
                                 Spec.Group.SERVICES,
                                 "stack rollback",
-                                "Roll back a stack to its previous release"))
+                                "Roll back a stack to an earlier release"))
                 .arguments("STACK")
                 .executingItsPlan()
                 .example("belt stack rollback shop", "show the changes and prompt for confirmation")
                 .example("belt stack rollback --plan shop", "preview the changes")
-                .note(
-                        "A rollback restores services with their images, secrets, configs and files. It does not"
-                                + " run jobs or restore data. Each additional rollback goes back one more release. The exit"
-                                + " code is 10 if no earlier release is available.");
+.example("belt stack rollback --list shop", "list the releases")
+.example("belt stack rollback --to 3 --with-data shop", "restore release 3 and its data")
+.note("A rollback restores services with their images, secrets, configs and files. It does not"
++ " run jobs, and restores data only with --with-data. Each additional rollback goes back one more release. The exit"
++ " code is 10 if no earlier release is available.");
     }
 
     @Override

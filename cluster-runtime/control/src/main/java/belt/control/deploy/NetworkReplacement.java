@@ -40,16 +40,17 @@ record NetworkReplacement(
         if (interim == null) {
             return objects.createNetwork(writer.staying(), step.interim());
         }
+        var stops = new ServiceStops(objects, writer);
         for (DeploymentStep.ReplaceNetwork.Group group : step.users()) {
             List<Service> services = find(group.services());
             Optional<Service> running =
                     services.stream().filter(each -> !each.spec().stopped()).findFirst();
             if (running.isPresent()) {
-                stop(running.get());
+                stops.stop(running.get());
                 return true;
             }
             for (Service service : services) {
-                if (!isIdle(service)) {
+                if (!stops.isIdle(service)) {
                     patience.requireTime(service.spec().name() + " has stopped");
                     return false;
                 }
@@ -107,35 +108,6 @@ record NetworkReplacement(
 
     private List<Service> find(List<String> names) {
         return names.stream().flatMap(name -> objects.findService(name).stream()).toList();
-    }
-
-    /// A service that had ended by itself is not started again.
-    private void stop(Service service) {
-        ServiceSpec spec = service.spec();
-        boolean staysEnded =
-                spec.schedule().isEmpty()
-                        && (spec.job() || spec.dialect().has(Dialect.Rule.CONTAINER_LIFECYCLE))
-                        && isIdle(service);
-        objects.change(
-                writer.storing(
-                        staysEnded ? writer.state() : writer.state().withStopped(spec.name())),
-                service,
-                each -> each.withRunState(each.runState().stop(null)));
-    }
-
-    /// Ignores tasks on nodes that are down.
-    private boolean isIdle(Service service) {
-        return objects.store()
-                .read(view ->
-                        view.tasksOf(service.id()).stream()
-                                .allMatch(task ->
-                                        task.state().terminal()
-                                                || Optional.ofNullable(task.nodeId())
-                                                        .flatMap(view::node)
-                                                        .filter(node ->
-                                                                node.status().state()
-                                                                        == NodeState.DOWN)
-                                                        .isPresent()));
     }
 
     private boolean moveOne(Network from, Network to) {

@@ -1,5 +1,11 @@
 package belt.control.deploy;
 
+import belt.model.deploy.request.DeploymentStep;
+import belt.model.deploy.DeploymentState;
+import belt.model.deploy.DeploymentKind;
+import belt.model.Revision;
+import java.util.function.UnaryOperator;
+import belt.model.state.ReleaseLog;
 import belt.core.StackLabel;
 import belt.model.Deployment;
 import belt.model.Edit;
@@ -26,7 +32,59 @@ record Releases(View view, String stack) {
         return view.find(StackReleases.KIND, stack);
     }
 
-    private long version() {
+    ReleaseLog log() {
+return find().map(StackReleases::log).orElse(ReleaseLog.NONE);
+}
+
+/// Empty if nothing changes.
+List<Action> changeLog(UnaryOperator<ReleaseLog> change) {
+return find().flatMap(stored -> Optional.of(change.apply(stored.log())).filter(log -> !log.equals(stored.log())).map(stored::withLog))
+.map(changed -> replace(Optional.of(changed))).orElse(List.of());
+}
+
+/// The releases that a client has sent, with the leader's own entries in their log. A new release gets its number here.
+StackReleases logged(StackReleases sent, String id, DeploymentState.Header header) {
+ReleaseLog stored = log();
+var log = new ReleaseLog(Math.max(stored.last(), sent.log().last()), sent.log().current(), stored.entries());
+if (header.kind() != DeploymentKind.DEPLOYMENT || sent.currentSaved() || log.findDeployment(id).isPresent()) {
+return sent.withLog(log);
+}
+Instant begun = view.resource(DeploymentState.KIND, id).orElseThrow().meta().updatedAt();
+return sent.withLog(log.adding(id, header.revision(), header.who(), begun));
+}
+
+/// That of the release which a request deploys or restores.
+Revision revisionOf(DeploymentRequest request) {
+for (DeploymentStep step : request.steps().reversed()) {
+if (step instanceof DeploymentStep.StoreReleases(StackReleases sent) && sent != null) {
+return request.kind() == DeploymentKind.DEPLOYMENT ? sent.origin().revision()
+: log().find(sent.log().current()).map(ReleaseLog.Entry::revision).orElse(Revision.NONE);
+}
+}
+return Revision.NONE;
+}
+
+/// Records in advance that a step starts a migration, or gives claimed data to another image. Empty if the log already says so.
+List<Action> recordRisk(DeploymentRequest request, DeploymentStep step) {
+Optional<ServiceSpec> live =
+switch (step) {
+case DeploymentStep.UpdateService(var id, _) -> view.service(id).map(Service::spec);
+case DeploymentStep.RerunJob(var id) -> view.service(id).map(Service::spec);
+default -> Optional.empty();
+};
+ServiceSpec spec = step.deployed().or(() -> live).orElse(null);
+if (spec == null || request.kind() != DeploymentKind.DEPLOYMENT) {
+return List.of();
+}
+if (request.migrations().contains(spec.name())) {
+return changeLog(log -> log.risking(request.id(), List.of(spec.name()), false));
+}
+return live.filter(old -> old.hasClaims() && !old.job() && !old.image().equals(spec.image())).isPresent()
+? changeLog(log -> log.risking(request.id(), List.of(), true))
+: List.of();
+}
+
+private long version() {
         return view.resource(StackReleases.KIND, stack)
                 .map(stored -> stored.meta().version())
                 .orElse(0L);
@@ -89,7 +147,7 @@ record Releases(View view, String stack) {
         Edit entry = new Edit.OfLarge(Deployment.FAILURE, stack);
         return view.history().stream()
                         .anyMatch(each ->
-                                each.edit().equals(entry) && deployment.equals(each.deployment()))
+                                each.edit().equals(entry) && each.deployment() != null && deployment.text().equals(each.deployment().text()))
                 ? List.of()
                 : List.of(
                         new Action.RecordChange(

@@ -99,7 +99,13 @@ record Steps(
     }
 
     boolean execute(DeploymentStep step) throws InterruptedException {
-        Proposer log = writer.advancing();
+        List<Action> risk = read(view -> new Releases(view, request.stack()).recordRisk(request, step));
+if (!risk.isEmpty()) {
+writer.store(writer.state(), risk);
+return true;
+}
+
+Proposer log = writer.advancing();
         switch (step) {
             case CreateService(var spec) -> objects.create(log, spec);
             case UpdateService(var id, var spec) -> {
@@ -164,7 +170,10 @@ record Steps(
                             objects.findUnlistedClaim(volume),
                             claim -> objects.claims(log).remove(volume, claim.meta().version()));
             case ReassignClaims reassignment -> reassign(reassignment);
-            case StoreReleases(var releases) -> storeReleases(releases);
+            case DeploymentStep.ReturnData data -> {
+return new DataReturn(objects, writer, data, patience).proceed();
+}
+case StoreReleases(var releases) -> storeReleases(releases);
             case FinishRelease(var deployment) -> {
                 List<Action> actions =
                         read(view -> new Releases(view, request.stack()).finish(deployment, true));
@@ -344,7 +353,8 @@ record Steps(
     }
 
     /// Without room, keeping the older releases would make a rollback skip one.
-    private void storeReleases(@Nullable StackReleases next) {
+    private void storeReleases(@Nullable StackReleases sent) {
+StackReleases next = sent == null ? null : read(view -> new Releases(view, request.stack()).logged(sent, request.id(), writer.state().header()));
         boolean fits =
                 next == null || read(view -> new Releases(view, request.stack()).hasRoomFor(next));
         DeploymentState state = writer.state().advanced();
@@ -409,7 +419,15 @@ record Steps(
         if (state.next() == 0 || state.next() >= request.steps().size()) {
             return Optional.empty();
         }
-        DeploymentStep current = request.steps().get(state.next());
+        for (DeploymentStep step : request.steps().subList(0, state.next() + 1)) {
+if (step instanceof DeploymentStep.ReturnData data) {
+Optional<Boolean> settled = new DataReturn(objects, writer, data, patience).undo(failure);
+if (settled.isPresent()) {
+return settled;
+}
+}
+}
+DeploymentStep current = request.steps().get(state.next());
         if (current instanceof ReplaceNetwork step
                 && objects.findNetwork(step.interim().name()).isPresent()) {
             String restored =

@@ -63,7 +63,12 @@ public record JobRun(long completed, long wanted, List<Task> open, boolean faile
                                         : !task.state().terminal() && !troubled);
     }
 
-    boolean isComplete() {
+    /// Whether no further task will start.
+public boolean hasEnded() {
+return failed || isComplete();
+}
+
+boolean isComplete() {
         return completed == wanted;
     }
 

@@ -1,5 +1,6 @@
 package belt.model.deploy;
 
+import belt.model.Revision;
 import belt.model.ResourceAccess;
 import belt.model.ResourceType;
 import java.util.List;
@@ -37,7 +38,8 @@ public record DeploymentState(
     /// @param attributed whether the history shows its changes as one entry
     /// @param parts the number of its {@link DeploymentPart}s
     /// @param incarnation that of the cluster at submission; empty if it was never restored from a backup
-    public record Header(
+    /// @param revision of the release that it deploys or restores
+public record Header(
             String stack,
             DeploymentKind kind,
             String who,
@@ -46,11 +48,11 @@ public record DeploymentState(
             boolean attributed,
             int steps,
             int parts,
-            String incarnation) {}
+            String incarnation, Revision revision) {}
 
     /// What the steps have done that cannot be derived from the store.
     ///
-    /// @param stopped the services that were stopped to replace a network
+    /// @param stopped the services that were stopped to replace a network or data, and start again after a failure
     /// @param claimed the volumes that were claimed
     /// @param finishedRelease the deployment that was marked as finished; empty if none
     public record Traces(
@@ -95,7 +97,11 @@ public record DeploymentState(
                         traces.notices));
     }
 
-    public DeploymentState withClaimed(String volume) {
+    public DeploymentState withoutStopped() {
+return with(new Traces(List.of(), traces.claimed, traces.finishedRelease, traces.notices));
+}
+
+public DeploymentState withClaimed(String volume) {
         return with(
                 new Traces(
                         traces.stopped,

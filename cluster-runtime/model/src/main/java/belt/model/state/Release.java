@@ -17,6 +17,7 @@ import java.util.stream.Stream;
 /// @param replacedBy the id of the latest deployment that started from this release
 /// @param failed the Compose services whose containers had exited with an error when the release was saved
 /// @param stopped the services that were stopped, and that the next deployment did not start
+/// @param number see {@link ReleaseLog}; 0 until {@link StackReleases#numbered} gives it one
 public record Release(
         List<ServiceSpec> services,
         List<ServiceSpec> jobs,
@@ -24,7 +25,7 @@ public record Release(
         List<Prerequisite> prerequisites,
         String replacedBy,
         List<String> failed,
-        List<String> stopped) {
+        List<String> stopped, long number) {
     /// A service that another one waits for.
     ///
     /// @param healthy whether it has to be healthy, rather than only started
@@ -42,7 +43,7 @@ public record Release(
     }
 
     public static Release of(List<ServiceSpec> services) {
-        return new Release(services, List.of(), List.of(), List.of(), "", List.of(), List.of());
+        return new Release(services, List.of(), List.of(), List.of(), "", List.of(), List.of(), 0);
     }
 
     /// A service's spec in the form that a release stores.
@@ -60,10 +61,14 @@ public record Release(
     }
 
     public Release withReplacedBy(String deployment) {
-        return new Release(services, jobs, networks, prerequisites, deployment, failed, stopped);
+        return new Release(services, jobs, networks, prerequisites, deployment, failed, stopped, number);
     }
 
     public Release withServices(List<ServiceSpec> others, List<String> stoppedOnes) {
-        return new Release(others, jobs, networks, prerequisites, replacedBy, failed, stoppedOnes);
-    }
+        return new Release(others, jobs, networks, prerequisites, replacedBy, failed, stoppedOnes, number);
+}
+
+public Release withNumber(long other) {
+return new Release(services, jobs, networks, prerequisites, replacedBy, failed, stopped, other);
+}
 }

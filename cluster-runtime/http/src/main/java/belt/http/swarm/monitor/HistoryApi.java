@@ -1,5 +1,6 @@
 package belt.http.swarm.monitor;
 
+import belt.core.Words;
 import belt.http.server.Exchange;
 import belt.http.server.Permission;
 import belt.http.server.Router;
@@ -87,6 +88,10 @@ public final class HistoryApi {
         Optional.ofNullable(change.deployment())
                 .ifPresent(deployment -> {
                     o.text("Deployment", deployment.text());
+if (!deployment.revision().commit().isEmpty()) {
+o.text("Commit", deployment.revision().commit());
+o.text("Tree", Words.lower(deployment.revision().tree()));
+}
                     if (unfinished.contains(deployment.id())) {
                         o.flag("Unfinished", true);
                     }

@@ -1,5 +1,7 @@
 package belt.operations.applications.deploy;
 
+import belt.operations.applications.stack.GitCheckout;
+import belt.model.Revision;
 import belt.client.ClusterClient;
 import belt.client.ServiceSummary;
 import belt.core.BeltException;
@@ -115,15 +117,14 @@ public final class Application {
                                         environment
                                                 .variable(ProjectReader.NAME_VARIABLE)
                                                 .isPresent(),
-                                        ProjectFileSources.paths(compose, name)),
+                                        ProjectFileSources.paths(compose, name), Revision.NONE),
                                 compose.inactiveServices().stream()
                                         .map(key -> compose.serviceName(name, key))
                                         .collect(Collectors.toSet()),
                                 compose.blanks(),
                                 compose.servicesWithEnvFile().stream()
                                         .map(key -> compose.serviceName(name, key))
-                                        .toList())),
-                Restarts.ALWAYS,
+                                        .toList(), new GitCheckout(compose.directory(), environment.home()))), Restarts.ALWAYS,
                 selected);
     }
 

@@ -1,5 +1,8 @@
 package belt.operations.applications.deploy;
 
+import belt.operations.applications.stack.plan.ReleaseAdvice;
+import belt.model.deploy.DeploymentKind;
+import belt.model.deploy.Report;
 import belt.client.ClientProblem;
 import belt.core.BeltException;
 import belt.core.CoreProblem;
@@ -109,12 +112,22 @@ public record DeploymentOperations(
         TypedResource<DeploymentState> stored = require(id);
         out.say(stored.value().header().command() + ", by " + stored.value().header().who());
         LeaderReports reports = convergence.reports().get();
-        reports.requireSuccess(
-                reports.follow(
-                        (client, each) -> client.follow(stored.name(), false, each),
-                        _ -> false,
-                        progress));
-    }
+        Report report = reports.follow((client, each) -> client.follow(stored.name(), false, each), _ -> false, progress);
+DeploymentState.Header header = stored.value().header();
+requireSuccess(reports, report, header.kind(), header.stack(), stored.name());
+}
+
+/// Adds the way back to the failure of a deployment that has a snapshot.
+void requireSuccess(LeaderReports reports, Report report, DeploymentKind kind, String stack, String id) throws InterruptedException {
+try {
+reports.requireSuccess(report);
+} catch (BeltException e) {
+if (kind == DeploymentKind.DEPLOYMENT && report.hasEnded() && e.code() != DeploymentProblem.OUTDATED) {
+ReleaseAdvice.addTo(e, apis.recentManager(), stack, id);
+}
+throw e;
+}
+}
 
     @Override
     public String effectOfCancel(String id) throws InterruptedException {

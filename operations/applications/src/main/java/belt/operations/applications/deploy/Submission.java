@@ -1,5 +1,6 @@
 package belt.operations.applications.deploy;
 
+import belt.model.deploy.DeploymentKind;
 import belt.core.BeltException;
 import belt.core.CoreProblem;
 import belt.model.deploy.DeploymentState;
@@ -17,6 +18,8 @@ import java.util.Objects;
 /// A deployment that the leader has stored. It continues whatever becomes of this command. Not thread-safe.
 public final class Submission {
     private final String id;
+    private final String stack;
+    private final DeploymentKind kind;
     private final List<Expectation> verification;
     private final LeaderReports reports;
     private final DeploymentOperations leader;
@@ -32,6 +35,8 @@ public final class Submission {
 
     Submission(DeploymentRequest request, DeploymentOperations leader) {
         this.id = request.id();
+this.stack = request.stack();
+this.kind = request.kind();
         this.verification = request.verification();
         this.reports = leader.convergence().reports().get();
         this.leader = leader;
@@ -60,7 +65,7 @@ public final class Submission {
                     .withDetail("the one-off container was not started");
         }
         if (!report.applied() || verification.isEmpty()) {
-            reports.requireSuccess(report);
+            leader.requireSuccess(reports, report, kind, stack, id);
         }
         applied();
     }
@@ -72,7 +77,7 @@ public final class Submission {
         if (report.applied()) {
             applied();
         }
-        reports.requireSuccess(report);
+        leader.requireSuccess(reports, report, kind, stack, id);
     }
 
     private void applied() throws InterruptedException {

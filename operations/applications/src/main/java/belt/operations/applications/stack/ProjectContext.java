@@ -1,5 +1,6 @@
 package belt.operations.applications.stack;
 
+import java.nio.file.Path;
 import belt.model.preview.Blank;
 import belt.model.state.StackReleases;
 import java.util.List;
@@ -14,7 +15,7 @@ public record ProjectContext(
         StackReleases.Origin origin,
         Set<String> inactive,
         List<Blank> blanks,
-        List<String> fromEnvFiles) {
+        List<String> fromEnvFiles, GitCheckout checkout) {
     public static final ProjectContext NONE =
-            new ProjectContext(StackReleases.Origin.UNKNOWN, Set.of(), List.of(), List.of());
+            new ProjectContext(StackReleases.Origin.UNKNOWN, Set.of(), List.of(), List.of(), new GitCheckout(null, Path.of("")));
 }

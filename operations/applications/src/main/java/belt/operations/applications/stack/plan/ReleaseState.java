@@ -1,5 +1,6 @@
 package belt.operations.applications.stack.plan;
 
+import belt.model.Revision;
 import belt.client.ClusterClient;
 import belt.client.NetworkSummary;
 import belt.client.ServiceSummary;
@@ -93,9 +94,8 @@ public record ReleaseState(StackReleases stored, Release current, DeploymentRequ
                         .filter(each -> each.spec().stopped())
                         .map(ServiceSummary::name)
                         .toList();
-        return new ReleaseState(
-                stored,
-                new Release(services, jobs, networks, stored.prerequisites(), "", failed, stopped),
+        StackReleases numbered = stored.numbered(!own.services().isEmpty());
+return new ReleaseState( numbered, new Release(services, jobs, networks, stored.prerequisites(), "", failed, stopped, numbered.log().current()),
                 basis);
     }
 
@@ -116,7 +116,7 @@ public record ReleaseState(StackReleases stored, Release current, DeploymentRequ
                 .isPresent();
     }
 
-    /// The services that a plan creates, changes or removes. A restart is not a change.
+    /// The services that a plan creates, changes or removes. A restart is not a change, except that of a migration that was undone.
     public List<String> changedBy(StackPlan plan) {
         Set<String> removed = plan.removed();
         List<String> moved =
@@ -126,7 +126,7 @@ public record ReleaseState(StackReleases stored, Release current, DeploymentRequ
                                 .flatMap(step -> step.deployed().stream())
                                 .filter(spec ->
                                         !isOneOff(spec)
-                                                && (!has(spec) || moved.contains(spec.name())))
+                                                && (!has(spec) || moved.contains(spec.name()) || stored.log().isUndone(spec.name())))
                                 .map(ServiceSpec::name),
                         current.specs().map(ServiceSpec::name).filter(removed::contains))
                 .distinct()
@@ -163,9 +163,8 @@ public record ReleaseState(StackReleases stored, Release current, DeploymentRequ
                                 saved.failed().stream()
                                         .filter(name ->
                                                 StackSpec.find(current.specs(), name).isEmpty()))
-                        .toList(),
-                List.of());
-    }
+                        .toList(), List.of(), current.number());
+}
 
     /// The current release and the earlier ones, the most recent first.
     public List<Release> history() {
@@ -254,8 +253,8 @@ public record ReleaseState(StackReleases stored, Release current, DeploymentRequ
     /// What is stored when a deployment begins. The state after a failed deployment is saved only if there is no better one, and
     /// bringing removed services back unchanged continues the current release.
     public StackReleases begin(
-            List<String> changing, List<ServiceSpec> deployed, ReleaseStep.RecordRelease step) {
-        Release latest = latest();
+            List<String> changing, List<ServiceSpec> deployed, ReleaseStep.RecordRelease step, Revision revision) {
+Release latest = latest();
         boolean resumes =
                 stored.currentSaved()
                         && dropped(step).isEmpty()
@@ -273,15 +272,17 @@ public record ReleaseState(StackReleases stored, Release current, DeploymentRequ
         } else if (!stored.finished() && !earlier.isEmpty()) {
             earlier.add(earlier.removeLast().withReplacedBy(step.id()));
         } else if (!latest.services().isEmpty()) {
-            Release replaced = replacedBy(deployed, step);
-            if (latest.services().stream()
+            earlier.removeIf(each -> each.number() == latest.number());
+Release replaced = replacedBy(deployed, step);
+boolean reduced = latest.services().stream()
                     .anyMatch(spec ->
-                            spec.backup().isEmpty() && !replaced.services().contains(spec))) {
+                            spec.backup().isEmpty() && !replaced.services().contains(spec));
+if (reduced) {
                 // The project as it was before the removal is one release further back.
                 earlier.add(latest.withReplacedBy(stored.deployment()));
             }
             if (!replaced.services().isEmpty()) {
-                earlier.add(replaced);
+                earlier.add(reduced ? replaced.withNumber(0) : replaced);
             }
         }
         return new StackReleases(
@@ -293,8 +294,7 @@ public record ReleaseState(StackReleases stored, Release current, DeploymentRequ
                 step.skippedJobs(),
                 resumes,
                 /* running= */ false,
-                step.project().origin(),
-                remembered());
+                step.project().origin().withRevision(revision), remembered(), stored.log()).numbered(false);
     }
 
     /// The specs that tell which images the stack has used, the most recent first.

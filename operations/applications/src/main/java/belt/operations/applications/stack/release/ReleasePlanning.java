@@ -1,5 +1,7 @@
 package belt.operations.applications.stack.release;
 
+import java.util.function.UnaryOperator;
+import belt.model.Revision;
 import belt.client.ClusterClient;
 import belt.client.ServiceSummary;
 import belt.client.SharedFile;
@@ -65,10 +67,15 @@ public record ReleasePlanning(
                     && ServiceOutcome.hasCompleted(tasks, current)) {
                 skipped.add(job);
                 kept.put(job.name(), current.spec());
-            }
-        }
+}
+}
+UnaryOperator<ServiceSpec> rerunIfUndone =
+spec -> live.service(spec.name())
+.filter(_ -> stack.isAwaitedJob(spec.name()) && state.stored().log().isUndone(spec.name()))
+.map(current -> spec.changeTask(task -> task.withForceUpdate(current.spec().task().forceUpdate() + 1)))
+.orElse(spec);
         return new ReleasePlanning(
-                stack.mapServices(spec -> kept.getOrDefault(spec.name(), spec)),
+                stack.mapServices(spec -> kept.getOrDefault(spec.name(), rerunIfUndone.apply(spec))),
                 state,
                 skipped,
                 project);
@@ -96,7 +103,10 @@ public record ReleasePlanning(
                         .count();
         if (!stack.isPartial()) {
             steps.add((int) preparations, step());
-        }
+if (plan.services().findAny().isPresent()) {
+project.checkout().start();
+}
+}
         steps.addAll((int) preparations, afterBuilds);
         return new StackPlan(plan.stack(), steps);
     }
@@ -113,7 +123,7 @@ public record ReleasePlanning(
         StackReleases after =
                 changed.isEmpty()
                         ? state.stored()
-                        : state.begin(changed, plan.services().toList(), step()).bounded();
+                        : state.begin(changed, plan.services().toList(), step(), Revision.NONE).bounded();
         List<ServiceSpec> needed =
                 Stream.concat(
                                 after.specs(),

@@ -1,5 +1,10 @@
 package belt.operations.applications.stack.release;
 
+import belt.operations.applications.stack.merge.Reconciler;
+import belt.model.deploy.request.DeploymentStep;
+import belt.client.ClaimSummary;
+import belt.model.state.DataSnapshot;
+import belt.model.state.ReturnPoint;
 import belt.client.ClusterClient;
 import belt.client.NetworkSummary;
 import belt.client.ServiceSummary;
@@ -47,13 +52,20 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/// Plans the return of a stack to its previous release. The plan runs no job, and leaves volumes, claims and backups as they are.
+/// Plans the return of a stack to an earlier release. The plan runs no job, and leaves claims and backups as they are.
 public final class RollbackPlanner {
     /// @param restored the objects that the plan restores
-    /// @param deployment the id of the deployment that it reverts
-    /// @param failed the services that did not keep running in the restored release either
-    public record Rollback(
-            StackSpec restored, StackPlan plan, String deployment, List<String> failed) {}
+public record Rollback(StackSpec restored, StackPlan plan, RollbackTarget target) {
+/// The id of the deployment that it reverts.
+public String deployment() {
+return target.release().replacedBy();
+}
+
+/// The services that did not keep running in the restored release either.
+public List<String> failed() {
+return target.release().failed();
+}
+}
 
     private final ClusterClient manager;
     private final String stack;
@@ -67,16 +79,27 @@ public final class RollbackPlanner {
 
     /// @throws BeltException.Refused if there is no earlier release, or it cannot be restored
     public static Rollback plan(ClusterClient manager, String stack) {
-        return new RollbackPlanner(manager, stack, LiveStack.of(manager)).plan();
-    }
+return plan(manager, stack, RollbackTarget.Choice.PREVIOUS).orElseThrow();
+}
 
-    private Rollback plan() {
-        ReleaseState state = ReleaseState.read(manager, stack, live);
-        Release release = state.stored().findPrevious().orElseThrow(() -> noRelease(state));
-        StackSpec wanted = replacingFilesOfJobs(restored(release, state.stored()));
-        var steps = new ArrayList<StackStep>();
-        steps.add(ImageSteps.inspectionOfRelease(wanted, live));
-        steps.add(new ReleaseStep.RestoreRelease(RandomId.next(), stack, state));
+/// @return empty if the stack is already as chosen
+public static Optional<Rollback> plan(ClusterClient manager, String stack, RollbackTarget.Choice choice) {
+var planner = new RollbackPlanner(manager, stack, LiveStack.of(manager));
+ReleaseState state = ReleaseState.read(manager, stack, planner.live);
+return RollbackTarget.find(manager, new ReleaseList(stack, state), choice, () -> planner.noRelease(state))
+.map(target -> planner.plan(state, target));
+}
+
+private Rollback plan(ReleaseState state, RollbackTarget target) {
+Release release = target.release();
+StackSpec restored = replacingFilesOfJobs(restored(release, state.stored()));
+StackSpec wanted = target.withData() ? restored.mapServices(this::restarted) : restored;
+var steps = new ArrayList<StackStep>();
+steps.add(ImageSteps.inspectionOfRelease(wanted, live));
+steps.add(new ReleaseStep.RestoreRelease(RandomId.next(), stack, state, release));
+if (target.withData()) {
+steps.addAll(dataSteps(target));
+}
         steps.add(
                 new ImageStep.RestoreTags(
                         release.specs()
@@ -114,17 +137,44 @@ public final class RollbackPlanner {
                         live.withoutServices(service -> excluded.contains(service.name())),
                         Leftovers.PRUNE)
                 .steps()
-                .forEach(step ->
-                        steps.add(
-                                step instanceof ServiceStep.CreateService creation
-                                        ? new ReleaseStep.RestoreService(creation)
-                                        : step));
+                .forEach(step -> {
+if (target.withData() && step instanceof ServiceStep.UpdateService update && !update.differences().equals(List.of(Reconciler.START))) {
+steps.add(new ReleaseStep.UpdateStopped(update));
+}
+steps.add(step instanceof ServiceStep.CreateService creation ? new ReleaseStep.RestoreService(creation) : step);
+});
 
         var plan = new StackPlan(stack, steps);
         requireImages(plan);
 
-        return new Rollback(wanted, plan, release.replacedBy(), release.failed());
-    }
+        return new Rollback(wanted, plan, target);
+}
+
+/// The leader stops every service before it replaces data, so the plan starts the unchanged ones too.
+private ServiceSpec restarted(ServiceSpec spec) {
+return live.service(spec.name())
+.filter(_ -> !spec.stopped() && spec.backup().isEmpty())
+.map(current -> spec.withRunState(current.spec().runState().restart(null)))
+.orElse(spec);
+}
+
+private List<StackStep> dataSteps(RollbackTarget target) {
+List<ReturnPoint.Part> parts = target.data().map(ReturnPoint::parts).orElse(List.of());
+List<ClaimSummary> claims = manager.volumes().claims();
+var steps = new ArrayList<StackStep>();
+for (ReturnPoint.Part part : parts) {
+DataSnapshot.Volume volume = part.volume();
+if (claims.stream().noneMatch(claim -> claim.volume().equals(volume.name()) && claim.nodeId().equals(volume.node().value()))) {
+throw cannotRestore("the snapshot of volume %s is on %s, where the volume is no longer claimed".formatted(volume.name(), volume.hostname()))
+.withRemedy("belt volume move " + volume.name() + " " + volume.hostname());
+}
+steps.add(new ReleaseStep.ShowVolume(part));
+}
+steps.add(new ReleaseStep.ReturnData(new DeploymentStep.ReturnData(
+target.release().number(), target.data().map(ReturnPoint::first).orElse(0L),
+parts.stream().map(part -> new DeploymentStep.ReturnData.Part(part.snapshot(), part.volume().name())).toList())));
+return steps;
+}
 
     /// @throws BeltException.Refused if a rollback would take services away from their data
     public static void requireSameData(String stack, List<Preview.Reassignment> reassignments) {
@@ -238,8 +288,7 @@ public final class RollbackPlanner {
         }
         services.values().forEach(this::requireOwnBinds);
         // After compose down, the backups return with the services.
-        stored.savedSpecs()
-                .filter(spec ->
+        (release.number() == stored.log().current() ? release.specs() : stored.savedSpecs()).filter(spec ->
                         spec.schedule().isPresent()
                                 && BackupSpecs.findVolume(spec).isPresent()
                                 && live.service(spec.name()).isEmpty())

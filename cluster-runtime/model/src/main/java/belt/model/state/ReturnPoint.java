@@ -1,0 +1,102 @@
+package belt.model.state;
+
+import belt.model.TypedResource;
+import belt.model.state.ReleaseLog.Entry;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/// The data that belongs to an earlier release: for each volume, its first snapshot since the release was left. A later one may show a
+/// migration that had failed halfway.
+///
+/// @param first the number of the deployment that left the release
+/// @param remaining the migrations since the release whose changes the snapshots may not undo
+public record ReturnPoint(long first, List<Part> parts, List<String> remaining) {
+    /// @param snapshot the name of the {@link DataSnapshot}
+    public record Part(String snapshot, Instant taken, DataSnapshot.Volume volume) {}
+
+    /// A release that a rollback of code alone has restored may have been left several times. The last time counts, because it discards the
+    /// fewest writes, unless a migration had failed before it.
+    ///
+    /// @return empty if no snapshot shows the data before the first change, or if one of its copies is gone
+    public static Optional<ReturnPoint> find(
+            ReleaseLog log, long release, List<TypedResource<DataSnapshot>> snapshots) {
+        Map<String, DataSnapshot> byName =
+                snapshots.stream()
+                        .collect(Collectors.toMap(TypedResource::name, TypedResource::value));
+        List<Entry> since = log.since(release);
+        Optional<ReturnPoint> best = Optional.empty();
+        for (int i = 0; i < since.size(); i++) {
+            Entry entry = since.get(i);
+            if (i == 0 || entry.from() == release) {
+                Optional<ReturnPoint> earlier = best;
+                best = startingAt(since, i, byName).or(() -> earlier);
+            }
+            if (best.isPresent() && !entry.finished() && !entry.data().migrations().isEmpty()) {
+                break;
+            }
+        }
+        return best;
+    }
+
+    private static Optional<ReturnPoint> startingAt(
+            List<Entry> since, int start, Map<String, DataSnapshot> snapshots) {
+        var parts = new LinkedHashMap<String, Part>();
+        var covered = new HashSet<String>();
+        for (Entry entry : since.subList(start, since.size())) {
+            DataSnapshot snapshot = snapshots.get(entry.deployment());
+            if (snapshot == null) {
+                if (entry.data().isAtRisk()) {
+                    break;
+                }
+                continue;
+            }
+            covered.addAll(entry.data().migrations());
+            for (DataSnapshot.Volume volume : snapshot.volumes()) {
+                if (!entry.data().returned().contains(volume.name())) {
+                    parts.putIfAbsent(
+                            volume.name(), new Part(entry.deployment(), snapshot.taken(), volume));
+                }
+            }
+        }
+        if (parts.isEmpty() || parts.values().stream().anyMatch(part -> part.volume().gone())) {
+            return Optional.empty();
+        }
+
+        var remaining = new ArrayList<String>();
+        for (int i = 0; i < since.size(); i++) {
+            for (String job : since.get(i).data().migrations()) {
+                if ((i < start || !covered.contains(job)) && !remaining.contains(job)) {
+                    remaining.add(job);
+                }
+            }
+        }
+        return Optional.of(
+                new ReturnPoint(since.get(start).number(), List.copyOf(parts.values()), remaining));
+    }
+
+    /// The time of the oldest snapshot.
+    public Instant taken() {
+        return parts.getFirst().taken();
+    }
+
+    /// `the writes to shop_data, shop_wal since 2027-01-09T14:02:11Z`.
+    public String describeLoss() {
+        var volumes = new TreeMap<Instant, List<String>>();
+        for (Part part : parts) {
+            volumes.computeIfAbsent(
+                            part.taken().truncatedTo(ChronoUnit.SECONDS), _ -> new ArrayList<>())
+                    .add(part.volume().name());
+        }
+        return volumes.entrySet().stream()
+                .map(each -> "to " + String.join(", ", each.getValue()) + " since " + each.getKey())
+                .collect(Collectors.joining(", and ", "the writes ", ""));
+    }
+}

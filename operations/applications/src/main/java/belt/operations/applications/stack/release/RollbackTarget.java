@@ -1,0 +1,136 @@
+package belt.operations.applications.stack.release;
+
+import belt.client.ClusterClient;
+import belt.core.BeltException;
+import belt.model.ServiceSpec;
+import belt.model.TypedResource;
+import belt.model.deploy.DeploymentKind;
+import belt.model.deploy.DeploymentState;
+import belt.model.state.DataSnapshot;
+import belt.model.state.Release;
+import belt.model.state.ReleaseLog;
+import belt.model.state.ReturnPoint;
+import belt.model.state.StackReleases;
+import belt.operations.applications.service.DeploymentProblem;
+import belt.operations.applications.stack.StackProblem;
+import belt.operations.applications.stack.StackSpec;
+import belt.operations.applications.stack.plan.ReleaseState;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/// The release that a rollback restores, and what becomes of the data.
+///
+/// @param entry empty if the leader has no record of its deployment
+/// @param data the snapshots of the release, whether or not the rollback uses them; empty if an earlier attempt has already used them
+/// @param migrations the jobs that have run since the release, and whose changes stay in the data
+public record RollbackTarget(
+        Release release,
+        Optional<ReleaseLog.Entry> entry,
+        boolean withData,
+        Optional<ReturnPoint> data,
+        List<String> migrations) {
+
+    /// @param to the number or commit of a release; empty for the previous one
+    public record Choice(Optional<String> to, boolean withData) {
+        public static final Choice PREVIOUS = new Choice(Optional.empty(), false);
+    }
+
+    /// @param noRelease thrown if there is no previous release
+    /// @return empty if the stack is already as chosen
+    static Optional<RollbackTarget> find(
+            ClusterClient manager, ReleaseList list, Choice choice, Supplier<BeltException> noRelease) {
+        StackReleases stored = list.state().stored();
+        Supplier<Release> previous = () -> stored.findPrevious().orElseThrow(noRelease);
+        if (!choice.withData()) {
+            Release release = choice.to().map(list::require).orElseGet(previous);
+            return choice.to().isPresent() && isDeployed(stored, release)
+                    ? Optional.empty()
+                    : Optional.of(ofCode(manager, list, release));
+        }
+
+        requireNoRollback(manager, list);
+        ReleaseLog log = stored.log();
+        List<TypedResource<DataSnapshot>> snapshots = manager.deployments().snapshots(list.stack());
+        // After a rollback of code alone, the data of the current release is what is missing.
+        Release release =
+                choice.to()
+                        .map(list::require)
+                        .or(() ->
+                                list.findCurrent()
+                                        .filter(current ->
+                                                ReturnPoint.find(log, current.number(), snapshots)
+                                                        .isPresent()))
+                        .orElseGet(previous);
+        long number = release.number();
+        if (log.findLatest().filter(last -> last.data().returnedTo() == number).isPresent()) {
+            return isDeployed(stored, release)
+                    ? Optional.empty()
+                    : Optional.of(
+                            new RollbackTarget(release, log.find(number), true, Optional.empty(), List.of()));
+        }
+        ReturnPoint point =
+                ReturnPoint.find(log, number, snapshots).orElseThrow(() -> noSnapshot(list, number));
+        return Optional.of(
+                new RollbackTarget(release, log.find(number), true, Optional.of(point), point.remaining()));
+    }
+
+    private static boolean isDeployed(StackReleases stored, Release release) {
+        return release.number() == stored.log().current() && stored.finished() && !stored.currentSaved();
+    }
+
+    private static RollbackTarget ofCode(ClusterClient manager, ReleaseList list, Release release) {
+        ReleaseLog log = list.state().stored().log();
+        List<ReleaseLog.Entry> since = log.since(release.number());
+        List<String> migrations =
+                log.entries().isEmpty()
+                        ? changedJobs(list.state(), release)
+                        : since.stream()
+                                .flatMap(entry -> entry.data().migrations().stream())
+                                .distinct()
+                                .toList();
+        return new RollbackTarget(
+                release,
+                log.find(release.number()),
+                false,
+                since.stream().anyMatch(entry -> entry.data().isAtRisk())
+                        ? ReturnPoint.find(log, release.number(), manager.deployments().snapshots(list.stack()))
+                        : Optional.empty(),
+                migrations);
+    }
+
+    /// Version 0.4.0 did not record its migrations.
+    private static List<String> changedJobs(ReleaseState state, Release release) {
+        return state.current().jobs().stream()
+                .filter(job -> job.job() && job.backup().isEmpty())
+                .filter(job ->
+                        StackSpec.find(release.specs(), job.name())
+                                .filter(earlier -> ReleaseState.isSame(earlier, job))
+                                .isEmpty())
+                .map(ServiceSpec::name)
+                .toList();
+    }
+
+    /// Another rollback would stop it, possibly between its volumes.
+    private static void requireNoRollback(ClusterClient manager, ReleaseList list) {
+        if (list.findRunning(manager)
+                .filter(running -> running.header().kind() == DeploymentKind.ROLLBACK)
+                .isPresent()) {
+            throw new BeltException.Conflict(
+                            DeploymentProblem.CONCURRENT,
+                            "stack " + list.stack() + " is already being rolled back")
+                    .withRemedy(
+                            "belt op attach " + DeploymentState.operation(list.state().stored().deployment()));
+        }
+    }
+
+    private static BeltException noSnapshot(ReleaseList list, long number) {
+        return list.listing(
+                new BeltException.Refused(
+                                StackProblem.NO_SNAPSHOT,
+                                "stack %s has no snapshot of the data of release %d"
+                                        .formatted(list.stack(), number))
+                        .withDetail(
+                                "none was taken when the release was replaced, or it has expired; nothing was changed"));
+    }
+}
