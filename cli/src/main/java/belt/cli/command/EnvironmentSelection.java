@@ -92,7 +92,8 @@ public final class EnvironmentSelection {
     static boolean reads(Call call) {
         String name = call.spec().name();
         return (READING.contains(name)
-                        || READING_VERBS.contains(name.substring(name.indexOf(' ') + 1)))
+                        || READING_VERBS.contains(name.substring(name.indexOf(' ') + 1))
+|| (name.endsWith(" rollback") && ProjectSelection.findValue(call, "--list").filter("true"::equals).isPresent()))
                 && ProjectSelection.findValue(call, "--fix").filter("true"::equals).isEmpty();
     }
 

@@ -72,10 +72,14 @@ final class RollbackData {
 
     /// Prints the commands that bring the discarded data back.
     void report() throws InterruptedException {
-        ReturnPoint point = target.data().filter(_ -> target.withData()).orElse(null);
-        if (point == null) {
-            return;
-        }
+        if (!target.withData()) {
+return;
+}
+ReturnPoint point = target.data().orElse(null);
+if (point == null) {
+call.out().say("an earlier attempt has returned the data, and retained what it discarded: " + recommended("belt volume ls --retained"));
+return;
+}
         List<String> returned = point.parts().stream().map(part -> part.volume().name()).toList();
         List<RetainedCopy> copies = retainedCopies();
         var reported = new HashSet<String>();

@@ -130,22 +130,23 @@ record DataReturn(ObjectWrites objects, StateWriter writer, ReturnData step, Ste
         return Optional.of(true);
     }
 
-    /// From here on, a failure must not start the newer code again.
-    private void record(VolumeHandover committed) {
-        writer.store(
-                writer.state().withoutStopped(),
-                read(view -> {
-                    boolean complete =
-                            pending(view).stream()
-                                    .allMatch(part -> committed.volumes().contains(part.volume()));
-                    return new Releases(view, writer.stack())
-                            .changeLog(log ->
-                                    log.returning(
-                                            step.first(),
-                                            committed.volumes(),
-                                            complete ? step.release() : 0));
-                }));
-    }
+/// From here on, a failure must not start the newer code again.
+private void record(VolumeHandover committed) {
+writer.store(writer.state().withoutStopped(), read(view -> recording(view, committed.volumes())));
+}
+
+private List<Action> recording(View view, List<String> volumes) {
+boolean complete = pending(view).stream().allMatch(part -> volumes.contains(part.volume()));
+var releases = new Releases(view, writer.stack());
+var actions = new ArrayList<>(releases.changeLog(log -> log.returning(step.first(), volumes, complete ? step.release() : 0)));
+// The snapshots of retries show discarded states, and would displace that of the next deployment.
+releases.log().since(step.first()).stream()
+.map(ReleaseLog.Entry::deployment)
+.filter(id -> complete && step.parts().stream().noneMatch(part -> part.snapshot().equals(id)))
+.flatMap(id -> view.resource(DataSnapshot.KIND, id).stream())
+.forEach(stored -> actions.add(new Action.RemoveResource(stored.kind(), stored.name(), stored.meta().version())));
+return actions;
+}
 
     /// The parts that the log does not list as returned.
     private List<ReturnData.Part> pending(View view) {
@@ -179,9 +180,12 @@ return pending(view).stream()
                 .filter(service ->
                         !service.spec().job()
                                 || service.spec().schedule().isPresent()
-                                || !JobRun.of(view, service).hasEnded())
-                .toList();
-    }
+                                || !hasEnded(JobRun.of(view, service))).toList();
+}
+
+private static boolean hasEnded(JobRun run) {
+return run.failed() || run.isComplete();
+}
 
     /// One for each node that has pending volumes.
     private List<VolumeHandover> planHandovers(View view) {

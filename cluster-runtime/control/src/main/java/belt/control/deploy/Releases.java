@@ -64,26 +64,6 @@ return request.kind() == DeploymentKind.DEPLOYMENT ? sent.origin().revision()
 return Revision.NONE;
 }
 
-/// Records in advance that a step starts a migration, or gives claimed data to another image. Empty if the log already says so.
-List<Action> recordRisk(DeploymentRequest request, DeploymentStep step) {
-Optional<ServiceSpec> live =
-switch (step) {
-case DeploymentStep.UpdateService(var id, _) -> view.service(id).map(Service::spec);
-case DeploymentStep.RerunJob(var id) -> view.service(id).map(Service::spec);
-default -> Optional.empty();
-};
-ServiceSpec spec = step.deployed().or(() -> live).orElse(null);
-if (spec == null || request.kind() != DeploymentKind.DEPLOYMENT) {
-return List.of();
-}
-if (request.migrations().contains(spec.name())) {
-return changeLog(log -> log.risking(request.id(), List.of(spec.name()), false));
-}
-return live.filter(old -> old.hasClaims() && !old.job() && !old.image().equals(spec.image())).isPresent()
-? changeLog(log -> log.risking(request.id(), List.of(), true))
-: List.of();
-}
-
 private long version() {
         return view.resource(StackReleases.KIND, stack)
                 .map(stored -> stored.meta().version())

@@ -99,7 +99,7 @@ record Steps(
     }
 
     boolean execute(DeploymentStep step) throws InterruptedException {
-        List<Action> risk = read(view -> new Releases(view, request.stack()).recordRisk(request, step));
+        List<Action> risk = read(view -> new DataRisks(view, request).before(step));
 if (!risk.isEmpty()) {
 writer.store(writer.state(), risk);
 return true;

@@ -63,12 +63,7 @@ public record JobRun(long completed, long wanted, List<Task> open, boolean faile
                                         : !task.state().terminal() && !troubled);
     }
 
-    /// Whether no further task will start.
-public boolean hasEnded() {
-return failed || isComplete();
-}
-
-boolean isComplete() {
+    public boolean isComplete() {
         return completed == wanted;
     }
 

@@ -47,16 +47,14 @@ public record ReleaseLog(long last, long current, List<Entry> entries) {
     /// What has happened to the stack's volumes.
     ///
     /// @param migrations the jobs that the deployment has started
-    /// @param newImage whether it has changed the image of a service with a claimed volume
+    /// @param endangered whether it has started a migration, or given claimed data to another image
     /// @param returned the volumes that a rollback has returned to a state before it
     /// @param returnedTo the release of that rollback, once it has returned all its volumes; otherwise 0
     public record Data(
-            List<String> migrations, boolean newImage, List<String> returned, long returnedTo) {
+            List<String> migrations, boolean endangered, List<String> returned, long returnedTo) {
         static final Data UNTOUCHED = new Data(List.of(), false, List.of(), 0);
 
-        public boolean isAtRisk() {
-            return newImage || !migrations.isEmpty();
-        }
+        
     }
 
     public ReleaseLog {
@@ -103,14 +101,13 @@ public record ReleaseLog(long last, long current, List<Entry> entries) {
                 entry -> entry.number() == current, entry -> entry.with(succeeded, entry.data()));
     }
 
-    /// Records what a deployment is about to do.
-    public ReleaseLog risking(String deployment, List<String> migrations, boolean newImage) {
-        return changeData(
+    /// Records that a deployment is about to put data at risk.
+    public ReleaseLog risking(String deployment, List<String> migrations) { return changeData(
                 entry -> entry.deployment().equals(deployment),
                 data ->
                         new Data(
                                 plus(data.migrations(), migrations),
-                                data.newImage() || newImage,
+                                true,
                                 data.returned(),
                                 data.returnedTo()));
     }
@@ -125,7 +122,7 @@ public record ReleaseLog(long last, long current, List<Entry> entries) {
                 data ->
                         new Data(
                                 data.migrations(),
-                                data.newImage(),
+                                data.endangered(),
                                 plus(data.returned(), volumes),
                                 release == 0 ? data.returnedTo() : release));
     }

@@ -53,7 +53,7 @@ public record ReturnPoint(long first, List<Part> parts, List<String> remaining) 
         for (Entry entry : since.subList(start, since.size())) {
             DataSnapshot snapshot = snapshots.get(entry.deployment());
             if (snapshot == null) {
-                if (entry.data().isAtRisk()) {
+                if (entry.data().endangered()) {
                     break;
                 }
                 continue;

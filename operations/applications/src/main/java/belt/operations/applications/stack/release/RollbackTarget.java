@@ -93,7 +93,7 @@ public record RollbackTarget(
                 release,
                 log.find(release.number()),
                 false,
-                since.stream().anyMatch(entry -> entry.data().isAtRisk())
+                since.stream().anyMatch(entry -> entry.data().endangered())
                         ? ReturnPoint.find(log, release.number(), manager.deployments().snapshots(list.stack()))
                         : Optional.empty(),
                 migrations);
