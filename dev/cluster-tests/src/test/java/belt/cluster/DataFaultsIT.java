@@ -28,7 +28,13 @@ class DataFaultsIT {
         run("upgrade@database,scale+power-loss@database");
     }
 
-    private static void run(String steps) throws Exception {
+    @Test
+@Tag("full")
+void aRollbackWithDataKeepsEveryRowFromBeforeItsDeployment() throws Exception {
+run("rollback-data@database,rollback-data+kill-beltd@database");
+}
+
+private static void run(String steps) throws Exception {
         Needs.assumeMet();
         List.of("restic", "rsync", "haproxy", "pg_ctlcluster", "python3", "mkfs.ext4")
                 .forEach(Needs::assumeProgram);

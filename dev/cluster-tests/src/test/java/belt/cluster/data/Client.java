@@ -29,7 +29,8 @@ final class Client implements Runnable {
     private volatile @Nullable Container container;
     private volatile boolean checkRequested;
     private volatile String lastError = "";
-    private int lastRow;
+    private volatile String newerCode = "";
+private int lastRow;
 
     Client(String workload, Shell shell) {
         this.workload = workload;
@@ -48,7 +49,12 @@ final class Client implements Runnable {
         return current;
     }
 
-    /// Asks for one more commit and a check of all rows.
+    /// @param variable marks the containers that must not see the data after its next return; empty for none
+void forbidOnReturnedData(String variable) {
+newerCode = variable;
+}
+
+/// Asks for one more commit and a check of all rows.
     void requestCheck() {
         checkRequested = true;
     }
@@ -119,8 +125,10 @@ final class Client implements Runnable {
 
     private void commitRows(Writer out, BufferedReader in)
             throws IOException, InterruptedException {
-        checkRows(out, in);
-        while (true) {
+        int restores = ledger.restores();
+checkRows(out, in);
+Checks.require(ledger.restores() == restores || newerCode.isEmpty() || !container().hasVariable(newerCode), "the newer code runs on the returned data");
+while (true) {
             boolean check = checkRequested;
             String row = Integer.toString(++lastRow);
             String reply =

@@ -15,6 +15,10 @@ enum Operation {
     MOVE(4),
     BACKUP(3),
     RESTORE(2),
+/// A deployment that takes a snapshot.
+MIGRATE(1),
+/// The rollback of such a deployment with its data.
+ROLLBACK_DATA(2),
     REPLACE(0),
     UPGRADE(0),
     UPGRADE_REBOOT(0),
@@ -50,7 +54,7 @@ enum Operation {
                             Fault.KILL_BELTD,
                             Fault.PARTITION,
                             Fault.FULL_DISK);
-            case DEPLOY, REDEPLOY ->
+            case DEPLOY, REDEPLOY, MIGRATE, ROLLBACK_DATA ->
                     List.of(Fault.POWER_LOSS, Fault.KILL_BELT, Fault.KILL_BELTD, Fault.PARTITION);
             case DOCKER_DEPLOY, SCALE -> List.of(Fault.POWER_LOSS, Fault.KILL_BELTD);
             default -> List.of();
@@ -69,6 +73,6 @@ enum Operation {
 
     /// Whether the application stays stopped, or partly deployed, until the operation has succeeded.
     boolean stopsApplication() {
-        return this == SCALE || this == REDEPLOY;
+        return this == SCALE || this == REDEPLOY || this == ROLLBACK_DATA;
     }
 }

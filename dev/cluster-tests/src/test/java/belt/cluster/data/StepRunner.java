@@ -36,7 +36,8 @@ final class StepRunner {
     private final Actions actions;
     private final NodeActions nodeActions;
     private final ProjectActions project;
-    private final FaultInjector injector;
+    private final MigrationActions migrations;
+private final FaultInjector injector;
 
     /// How long each command last took without a fault. Faults are spread over this time.
     private final Map<Operation, Duration> durations = new EnumMap<>(Operation.class);
@@ -47,7 +48,8 @@ final class StepRunner {
         actions = new Actions(cluster);
         nodeActions = new NodeActions(cluster, actions);
         project = new ProjectActions(cluster, actions);
-        injector = new FaultInjector(cluster);
+        migrations = new MigrationActions(cluster, actions);
+injector = new FaultInjector(cluster);
     }
 
     void adoptProject() throws Exception {
@@ -162,7 +164,9 @@ final class StepRunner {
                             ? new Action(actions.backup(data).command(), Action.Work.NONE)
                             : actions.backup(data);
             case RESTORE -> actions.restore(data, subject.target(), step.operations().size() == 1);
-            case REPLACE -> nodeActions.replace(data);
+            case MIGRATE -> migrations.migrate(step.isUndisturbed());
+case ROLLBACK_DATA -> migrations.rollBack();
+case REPLACE -> nodeActions.replace(data);
             case UPGRADE -> nodeActions.upgrade(subject.source());
             case CLUSTER_RESTORE -> nodeActions.restoreCluster(data, false);
             case OUTDATED_CLUSTER_RESTORE -> nodeActions.restoreCluster(data, true);

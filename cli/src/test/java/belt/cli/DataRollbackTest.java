@@ -1,0 +1,136 @@
+package belt.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import belt.cli.fake.ServedCluster;
+import belt.cli.fake.SnapshotDisk;
+import belt.client.ClusterClient;
+import belt.daemon.testkit.FakeTask;
+import belt.daemon.testkit.FakeTasks;
+import belt.model.state.DataSnapshot;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// A migration fails halfway and is undone, in a cluster in this process.
+class DataRollbackTest {
+    private static final String FILE =
+            """
+            name: shop
+            x-quick: &quick {deploy: {update_config: {monitor: 1ms}}}
+            services:
+              db: {<<: *quick, image: db, volumes: ["data:/data"]}
+              migrate: {image: app, environment: [V], restart: "no", depends_on: [db]}
+              worker: {<<: *quick, image: app, environment: [V]}
+              web: {<<: *quick, image: app, environment: [V], depends_on: {migrate: {condition: service_completed_successfully}}}
+            volumes: {data: {x-belt: {claim: true}}}
+            """;
+
+    @TempDir private Path folder;
+    @AutoClose private ServedWorld world;
+    private final SnapshotDisk disk = new SnapshotDisk("shop_data");
+    private final List<FakeTask> runningAtReturn = new CopyOnWriteArrayList<>();
+    private volatile int tasksAtReturn;
+    private BeltRun run;
+    private ClusterClient api;
+    private FakeTasks tasks;
+
+    @BeforeEach
+    void begin() throws IOException {
+        world = ServedWorld.in(folder, 1, ServedCluster.settings().machines(machine -> machine.takingSnapshots(disk)));
+        run = world.run();
+        run.env.put("BELT_TIMEOUT", "30s");
+        api = world.served().nodes().api();
+        tasks = world.served().nodes().tasks();
+        disk.whenActivated(() -> {
+            runningAtReturn.addAll(tasks.running());
+            tasksAtReturn = tasks.all().size();
+        });
+        Files.writeString(folder.resolve("compose.yaml"), FILE);
+    }
+
+    private void migrate(int version, int exit, String command) {
+        FakeTasks.Rule rule = tasks.exit(FakeTask.ofService("shop_migrate"), exit);
+        run.env.put("V", Integer.toString(version));
+        run.belt(exit, command.split(" "));
+        rule.lift();
+    }
+
+    private long migrations() {
+        return tasks.all().stream().filter(FakeTask.ofService("shop_migrate")).count();
+    }
+
+    private void assertReturned() {
+        assertThat(disk.content).isEqualTo("orders");
+        assertThat(runningAtReturn).isEmpty();
+        assertThat(tasks.all().stream().skip(tasksAtReturn)).noneMatch(task -> task.spec().env().contains("V=2"));
+        assertThat(tasks.running()).extracting(task -> task.spec().name()).containsExactlyInAnyOrder("shop_db", "shop_worker", "shop_web");
+    }
+
+    @Test
+    void theCommandThatAFailurePrintsRestoresTheDataFromBeforeTheFirstAttempt(@TempDir Path checkout) {
+        String up = "-c demo compose up -d";
+        migrate(1, 0, up);
+        disk.content = "orders";
+        migrate(2, 1, up);
+        disk.content = "half migrated";
+        migrate(2, 1, up);
+
+        String advice = "try:  belt -c demo compose rollback -p shop --to 1 --with-data";
+        assertThat(run.err).contains(advice, "discards the writes to shop_data since 20");
+        run.belt(1, "-c", "demo", "op", "attach", "deployment/shop");
+        assertThat(run.err).contains(advice);
+        run.belt(0, "compose", "rollback", "--list", "--format", "{{.Release}} {{.Status}} {{.Data}}");
+        assertThat(run.out).matches("3 failed -\n2 failed -\n1 earlier from .* ago\n");
+        run.belt(0, "compose", "rollback", "--plan");
+        assertThat(run.err).contains("shop_migrate has run since release 1", "--to 1 --with-data");
+
+        BeltRun ci = world.pipeline(checkout, "deploy");
+        String rollback = "compose rollback -p shop --to 1 --with-data -y";
+        ci.belt(10, rollback.split(" "));
+        assertThat(disk.content).isEqualTo("half migrated");
+        ci.belt(0, (rollback + " --accept-risk data-loss").split(" "));
+
+        assertReturned();
+        assertThat(ci.err).contains("belt volume move --retained");
+        assertThat(disk.discarded).containsExactly("half migrated");
+        assertThat(api.resources().list(DataSnapshot.KIND)).isEmpty();
+        ci.belt(0, rollback.split(" "));
+        assertThat(ci.err).contains("its data has already returned");
+    }
+
+    @Test
+    @Tag("full")
+    void dataFollowsARollbackOfCodeAndTheMigrationRunsAgain() {
+        String deploy = "stack deploy --resolve-image never -c compose.yaml shop";
+        String rollback = "stack rollback -y --with-data --accept-risk data-loss shop";
+        migrate(1, 0, deploy);
+        disk.content = "orders";
+        migrate(2, 0, deploy);
+        disk.content = "migrated";
+        run.belt(0, "stack", "rollback", "-y", "shop");
+
+        disk.refusal = "the copy is damaged";
+        run.belt(1, rollback.split(" "));
+        assertThat(run.err).contains("the copy is damaged", "no data was changed");
+        world.served().nodes().awaitRunning("shop_db", 1);
+        disk.refusal = "";
+        run.belt(0, rollback.split(" "));
+        assertReturned();
+
+        migrate(1, 0, deploy);
+        assertThat(migrations()).isEqualTo(2);
+        migrate(2, 0, deploy);
+        assertThat(migrations()).isEqualTo(3);
+        assertThat(run.err).contains("snapshot of shop_data");
+        migrate(2, 0, deploy);
+        assertThat(run.out).contains("nothing to do");
+    }
+}
