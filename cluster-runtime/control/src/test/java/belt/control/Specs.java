@@ -150,7 +150,11 @@ public final class Specs {
                 List.of());
     }
 
-    private static Node withFeatures(Node node, List<String> routes, String... features) {
+    public static Node withHandovers(Node node) {
+return withFeatures(node, List.of(), NodeDescription.HANDOVERS);
+}
+
+private static Node withFeatures(Node node, List<String> routes, String... features) {
         NodeDescription said = node.description();
         return node.withDescription(
                 new NodeDescription(

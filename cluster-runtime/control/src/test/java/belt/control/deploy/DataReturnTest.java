@@ -1,5 +1,6 @@
 package belt.control.deploy;
 
+import java.util.stream.Stream;
 import java.util.ArrayList;
 import belt.pki.ClusterCa;
 import belt.model.state.DataSnapshot;
@@ -43,7 +44,7 @@ class DataReturnTest {
 
     private static DeployingCluster cluster() {
         var shop = new DeployingCluster(CA);
-        List<Node> nodes = List.of(shop.cluster.node(shop.node), shop.cluster.join(Specs.withDeployments(Specs.node("node2"))));
+        List<Node> nodes = Stream.of("node2", "node3").map(name -> shop.cluster.join(Specs.withHandovers(Specs.node(name)))).toList();
         shop.finish(shop.submit(DeploymentKind.DEPLOYMENT,
                 List.of(new DeploymentStep.StoreReleases(StackReleases.NONE.numbered(true).withDeployment("d1").withFinished(false)),
                         new DeploymentStep.CreateService(web("app:2"))), List.of()));
@@ -168,7 +169,7 @@ class DataReturnTest {
         shop.cluster.propose(new Action.RemoveClaim("files", Action.ANY_VERSION));
         long version = web().meta().version();
 
-        assertThat(finish(rollBack(VOLUMES), _ -> State.COMMITTED).failure()).extracting(Failure::remedy).isEqualTo("belt volume move files node2");
+        assertThat(finish(rollBack(VOLUMES), _ -> State.COMMITTED).failure()).extracting(Failure::remedy).isEqualTo("belt volume move files node3");
         assertThat(returned).isEmpty();
         assertThat(web().meta().version()).isEqualTo(version);
     }
