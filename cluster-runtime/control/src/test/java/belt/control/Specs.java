@@ -428,6 +428,11 @@ private static Node withFeatures(Node node, List<String> routes, String... featu
     }
 
     public static Node withDeployments(Node node) {
-        return withFeatures(node, List.of(), NodeDescription.NETWORKS, DeploymentRequest.FEATURE);
+        return withFeatures(
+                node,
+                List.of(),
+                NodeDescription.NETWORKS,
+                DeploymentRequest.FEATURE,
+                NodeDescription.SNAPSHOTS);
     }
 }

@@ -215,9 +215,9 @@ case StoreReleases(var releases) -> storeReleases(releases);
                                                                     .isBehind(service, names))),
                             service -> objects.renewSecrets(log, service));
             case DeploymentStep.TakeSnapshot(var volumes) -> {
-return new SnapshotTaking(objects.store(), writer, patience).proceed(volumes);
-}
-case BeginAdoption begin -> adoption().begin(begin);
+                return new SnapshotTaking(objects.store(), writer, patience).proceed(volumes);
+            }
+            case BeginAdoption begin -> adoption().begin(begin);
             case OrderNode(var order) -> {
                 return adoption().order(order);
             }
