@@ -44,7 +44,12 @@ class DataRollbackTest {
 
     @BeforeEach
     void begin() throws IOException {
-        world = ServedWorld.in(folder, 1, ServedCluster.settings().machines(machine -> machine.takingSnapshots(disk)));
+        world =
+                ServedWorld.in(
+                        folder,
+                        1,
+                        ServedCluster.settings()
+                                .machines(machine -> machine.takingSnapshots(disk)));
         run = world.run();
         run.env.put("BELT_TIMEOUT", "30s");
         api = world.served().nodes().api();
@@ -70,12 +75,16 @@ class DataRollbackTest {
     private void assertReturned() {
         assertThat(disk.content).isEqualTo("orders");
         assertThat(runningAtReturn).isEmpty();
-        assertThat(tasks.all().stream().skip(tasksAtReturn)).noneMatch(task -> task.spec().env().contains("V=2"));
-        assertThat(tasks.running()).extracting(task -> task.spec().name()).containsExactlyInAnyOrder("shop_db", "shop_worker", "shop_web");
+        assertThat(tasks.all().stream().skip(tasksAtReturn))
+                .noneMatch(task -> task.spec().env().contains("V=2"));
+        assertThat(tasks.running())
+                .extracting(task -> task.spec().name())
+                .containsExactlyInAnyOrder("shop_db", "shop_worker", "shop_web");
     }
 
     @Test
-    void theCommandThatAFailurePrintsRestoresTheDataFromBeforeTheFirstAttempt(@TempDir Path checkout) {
+    void theCommandThatAFailurePrintsRestoresTheDataFromBeforeTheFirstAttempt(
+            @TempDir Path checkout) {
         String up = "-c demo compose up -d";
         migrate(1, 0, up);
         disk.content = "orders";
@@ -87,7 +96,13 @@ class DataRollbackTest {
         assertThat(run.err).contains(advice, "discards the writes to shop_data since 20");
         run.belt(1, "-c", "demo", "op", "attach", "deployment/shop");
         assertThat(run.err).contains(advice);
-        run.belt(0, "compose", "rollback", "--list", "--format", "{{.Release}} {{.Status}} {{.Data}}");
+        run.belt(
+                0,
+                "compose",
+                "rollback",
+                "--list",
+                "--format",
+                "{{.Release}} {{.Status}} {{.Data}}");
         assertThat(run.out).matches("3 failed -\n2 failed -\n1 earlier from .* ago\n");
         run.belt(0, "compose", "rollback", "--plan");
         assertThat(run.err).contains("shop_migrate has run since release 1", "--to 1 --with-data");

@@ -1,9 +1,7 @@
 package belt.cli;
 
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import java.time.Instant;
-import belt.model.Revision;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import belt.client.ClaimSummary;
 import belt.client.ClusterClient;
@@ -12,6 +10,7 @@ import belt.client.SharedFile;
 import belt.daemon.testkit.Await;
 import belt.daemon.testkit.FakeTask;
 import belt.daemon.testkit.FakeTasks;
+import belt.model.Revision;
 import belt.model.ServiceSpec;
 import belt.model.TaskState;
 import belt.model.deploy.DeploymentState;
@@ -19,6 +18,7 @@ import belt.model.state.StackReleases;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.FutureTask;
@@ -129,54 +129,92 @@ class ReleasesTest {
     }
 
     private void commit(String hash) throws IOException {
-Path git = Files.createDirectories(folder.resolve("shop/.git"));
-Files.writeString(git.resolve("HEAD"), hash.repeat(10) + "\n");
-}
+        Path git = Files.createDirectories(folder.resolve("shop/.git"));
+        Files.writeString(git.resolve("HEAD"), hash.repeat(10) + "\n");
+    }
 
-private void up(BeltRun operator, int version) throws IOException {
-Path file = Files.writeString(folder.resolve("shop/compose.yaml"), "services: {web: {image: 'app:%d'}}".formatted(version));
-operator.belt(0, "stack", "deploy", "-d", "--resolve-image", "never", "-c", file.toString(), "shop");
-}
+    private void up(BeltRun operator, int version) throws IOException {
+        Path file =
+                Files.writeString(
+                        folder.resolve("shop/compose.yaml"),
+                        "services: {web: {image: 'app:%d'}}".formatted(version));
+        operator.belt(
+                0,
+                "stack",
+                "deploy",
+                "-d",
+                "--resolve-image",
+                "never",
+                "-c",
+                file.toString(),
+                "shop");
+    }
 
-private List<String> releases() {
-run.belt(0, "stack", "rollback", "--list", "--format", "{{.Release}} {{.Status}} {{.Commit}}", "shop");
-return run.out.replace("-unchecked", "").lines().toList();
-}
+    private List<String> releases() {
+        run.belt(
+                0,
+                "stack",
+                "rollback",
+                "--list",
+                "--format",
+                "{{.Release}} {{.Status}} {{.Commit}}",
+                "shop");
+        return run.out.replace("-unchecked", "").lines().toList();
+    }
 
-@Test
-void releasesHaveNumbersCommitsAndAuthors(@TempDir Path checkout) throws IOException {
-commit("aaaa");
-up(run, 1);
-commit("bbbb");
-up(run, 1);
-assertThat(run.out).contains("nothing to do");
-up(world.pipeline(checkout, "deploy"), 2);
-up(run, 3);
+    @Test
+    void releasesHaveNumbersCommitsAndAuthors(@TempDir Path checkout) throws IOException {
+        commit("aaaa");
+        up(run, 1);
+        commit("bbbb");
+        up(run, 1);
+        assertThat(run.out).contains("nothing to do");
+        up(world.pipeline(checkout, "deploy"), 2);
+        up(run, 3);
 
-assertThat(releases()).containsExactly("3 current bbbbbbb", "2 earlier bbbbbbb", "1 earlier aaaaaaa");
-run.belt(0, "stack", "rollback", "--list", "-o", "json", "shop");
-assertThat(run.out).contains("\"ci-deploy\"", "a".repeat(40));
-run.belt(2, "stack", "rollback", "-y", "--to", "bbbb", "shop");
-run.belt(5, "stack", "rollback", "-y", "--to", "4", "shop");
-run.belt(10, "stack", "rollback", "-y", "--with-data", "shop");
+        assertThat(releases())
+                .containsExactly("3 current bbbbbbb", "2 earlier bbbbbbb", "1 earlier aaaaaaa");
+        run.belt(0, "stack", "rollback", "--list", "-o", "json", "shop");
+        assertThat(run.out).contains("\"ci-deploy\"", "a".repeat(40));
+        run.belt(2, "stack", "rollback", "-y", "--to", "bbbb", "shop");
+        run.belt(5, "stack", "rollback", "-y", "--to", "4", "shop");
+        run.belt(10, "stack", "rollback", "-y", "--with-data", "shop");
 
-for (int attempt = 0; attempt < 2; attempt++) {
-run.belt(0, "stack", "rollback", "-y", "-d", "--to", "aaaa", "shop");
-assertThat(spec("web").image()).isEqualTo("app:1");
-}
-run.belt(10, "stack", "rollback", "-y", "--to", "2", "shop");
-up(run, 4);
-assertThat(releases()).containsExactly("4 current bbbbbbb", "3 rolled back bbbbbbb", "2 rolled back bbbbbbb", "1 earlier aaaaaaa");
-run.belt(0, "history");
-assertThat(run.out).contains("stack shop deployed (bbbbbbb", "stack shop rolled back (aaaaaaa");
+        for (int attempt = 0; attempt < 2; attempt++) {
+            run.belt(0, "stack", "rollback", "-y", "-d", "--to", "aaaa", "shop");
+            assertThat(spec("web").image()).isEqualTo("app:1");
+        }
+        run.belt(10, "stack", "rollback", "-y", "--to", "2", "shop");
+        up(run, 4);
+        assertThat(releases())
+                .containsExactly(
+                        "4 current bbbbbbb",
+                        "3 rolled back bbbbbbb",
+                        "2 rolled back bbbbbbb",
+                        "1 earlier aaaaaaa");
+        run.belt(0, "history");
+        assertThat(run.out)
+                .contains("stack shop deployed (bbbbbbb", "stack shop rolled back (aaaaaaa");
 
-assertThatThrownBy(() -> api.resources().change(StackReleases.KIND, "shop",
-stored -> stored.map(each -> each.withLog(each.log().adding("d1", Revision.NONE, "somebody else", Instant.EPOCH)))))
-.hasMessageContaining("only the leader");
-}
+        assertThatThrownBy(() ->
+                        api.resources()
+                                .change(
+                                        StackReleases.KIND,
+                                        "shop",
+                                        stored ->
+                                                stored.map(each ->
+                                                        each.withLog(
+                                                                each.log()
+                                                                        .adding(
+                                                                                "d1",
+                                                                                Revision.NONE,
+                                                                                "somebody else",
+                                                                                Instant.EPOCH)))))
+                .hasMessageContaining("only the leader");
+    }
 
-@Test
-void neitherARollbackNorTheNextDeploymentRerunsAMigration() throws IOException {
+    @Test
+    void neitherARollbackNorTheNextDeploymentRerunsAMigration() throws IOException {
         tasks.exit(FakeTask.ofService("shop_migrate"), 0);
         deploy(MIGRATED.formatted(1));
         deploy(MIGRATED.formatted(2));

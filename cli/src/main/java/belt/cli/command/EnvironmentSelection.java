@@ -93,7 +93,10 @@ public final class EnvironmentSelection {
         String name = call.spec().name();
         return (READING.contains(name)
                         || READING_VERBS.contains(name.substring(name.indexOf(' ') + 1))
-|| (name.endsWith(" rollback") && ProjectSelection.findValue(call, "--list").filter("true"::equals).isPresent()))
+                        || (name.endsWith(" rollback")
+                                && ProjectSelection.findValue(call, "--list")
+                                        .filter("true"::equals)
+                                        .isPresent()))
                 && ProjectSelection.findValue(call, "--fix").filter("true"::equals).isEmpty();
     }
 

@@ -1,12 +1,12 @@
 package belt.client;
 
-import belt.model.Revision;
 import belt.core.json.JsonObject;
 import belt.model.AccessEvent;
 import belt.model.Deployment;
 import belt.model.Edit;
 import belt.model.FileKind;
 import belt.model.NodeId;
+import belt.model.Revision;
 import belt.model.ServiceId;
 import belt.model.ServiceSpec;
 import belt.spec.json.EchoMarkers;
@@ -166,16 +166,17 @@ public record HistoryEntry(
     }
 
     /// That of the release which its deployment has deployed or restored.
-public Revision revision() {
-return new Revision(document.text("Commit"),
-switch (document.text("Tree")) {
-case "clean" -> Revision.Tree.CLEAN;
-case "dirty" -> Revision.Tree.DIRTY;
-default -> Revision.Tree.UNCHECKED;
-});
-}
+    public Revision revision() {
+        return new Revision(
+                document.text("Commit"),
+                switch (document.text("Tree")) {
+                    case "clean" -> Revision.Tree.CLEAN;
+                    case "dirty" -> Revision.Tree.DIRTY;
+                    default -> Revision.Tree.UNCHECKED;
+                });
+    }
 
-/// The deployment or rollback that this change is part of.
+    /// The deployment or rollback that this change is part of.
     public Optional<Deployment> deployment() {
         return Deployment.find(document.text("Deployment"));
     }

@@ -151,10 +151,10 @@ public final class Specs {
     }
 
     public static Node withHandovers(Node node) {
-return withFeatures(node, List.of(), NodeDescription.HANDOVERS);
-}
+        return withFeatures(node, List.of(), NodeDescription.HANDOVERS);
+    }
 
-private static Node withFeatures(Node node, List<String> routes, String... features) {
+    private static Node withFeatures(Node node, List<String> routes, String... features) {
         NodeDescription said = node.description();
         return node.withDescription(
                 new NodeDescription(

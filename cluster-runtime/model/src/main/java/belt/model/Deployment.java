@@ -19,10 +19,10 @@ public record Deployment(String stack, String id, boolean rollback, Revision rev
             Pattern.compile("(deploy|rollback) ([a-zA-Z0-9_.-]{1,200}) ([a-z0-9]{1,40})");
 
     public Deployment(String stack, String id, boolean rollback) {
-this(stack, id, rollback, Revision.NONE);
-}
+        this(stack, id, rollback, Revision.NONE);
+    }
 
-/// Reads {@link #text}; empty for anything else.
+    /// Reads {@link #text}; empty for anything else.
     public static Optional<Deployment> find(String text) {
         Matcher words = TEXT.matcher(text);
         return words.matches()

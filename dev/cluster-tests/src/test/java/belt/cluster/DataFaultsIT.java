@@ -29,12 +29,12 @@ class DataFaultsIT {
     }
 
     @Test
-@Tag("full")
-void aRollbackWithDataKeepsEveryRowFromBeforeItsDeployment() throws Exception {
-run("rollback-data@database,rollback-data+kill-beltd@database");
-}
+    @Tag("full")
+    void aRollbackWithDataKeepsEveryRowFromBeforeItsDeployment() throws Exception {
+        run("rollback-data@database,rollback-data+kill-beltd@database");
+    }
 
-private static void run(String steps) throws Exception {
+    private static void run(String steps) throws Exception {
         Needs.assumeMet();
         List.of("restic", "rsync", "haproxy", "pg_ctlcluster", "python3", "mkfs.ext4")
                 .forEach(Needs::assumeProgram);

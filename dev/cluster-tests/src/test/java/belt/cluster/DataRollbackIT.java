@@ -70,7 +70,10 @@ class DataRollbackIT extends SharedCluster {
     }
 
     private void write(int version, String statements) throws IOException {
-        operator.file("compose.yaml", FILE.replace("\"VERSION\"", "\"" + version + "\"").replace("STATEMENTS", statements));
+        operator.file(
+                "compose.yaml",
+                FILE.replace("\"VERSION\"", "\"" + version + "\"")
+                        .replace("STATEMENTS", statements));
     }
 
     private static String psql(String statement) {
@@ -80,7 +83,11 @@ class DataRollbackIT extends SharedCluster {
     /// The command that follows some words in a line of belt's output.
     private static String commandAfter(String words, String output) {
         assertThat(output).contains(words);
-        return output.substring(output.indexOf(words) + words.length()).lines().findFirst().orElseThrow().strip();
+        return output.substring(output.indexOf(words) + words.length())
+                .lines()
+                .findFirst()
+                .orElseThrow()
+                .strip();
     }
 
     @Test

@@ -25,16 +25,19 @@ final class ComposeRollback implements Command {
                                 "belt compose rollback -p shop --plan",
                                 "preview a rollback without the Compose files")
                         .example("belt compose rollback --list", "list the releases")
-.example("belt compose rollback --to 3 --with-data", "restore release 3 and its data")
-.note("A rollback does not run jobs, and restores data only with --with-data. See belt help releases.");
+                        .example(
+                                "belt compose rollback --to 3 --with-data",
+                                "restore release 3 and its data")
+                        .note(
+                                "A rollback does not run jobs, and restores data only with --with-data. See belt help releases.");
         return project.addTo(rollback.addTo(spec));
     }
 
     @Override
     public int run(Call call) throws InterruptedException {
         if (!rollback.lists(call)) {
-project.requireUnambiguousCluster(call);
-}
+            project.requireUnambiguousCluster(call);
+        }
         return rollback.run(call, project.name(call));
     }
 }

@@ -101,18 +101,23 @@ final class HistoryLs implements Command {
                                 + (deployment.rollback() ? "rolled back" : "deployed")
                         : outcome(deployment, failed))
                 + commit(group)
-+ (names.isEmpty() ? "" : ": ")
+                + (names.isEmpty() ? "" : ": ")
                 + names.entrySet().stream()
                         .map(kind -> Words.count(kind.getValue().size(), kind.getKey()))
                         .collect(Collectors.joining(", "));
     }
 
     /// A failure that the client has reported names no commit.
-private static String commit(ChangeGroup group) {
-return group.changes().stream().map(each -> each.revision().text()).filter(text -> !text.isEmpty()).findFirst().map(text -> " (" + text + ")").orElse("");
-}
+    private static String commit(ChangeGroup group) {
+        return group.changes().stream()
+                .map(each -> each.revision().text())
+                .filter(text -> !text.isEmpty())
+                .findFirst()
+                .map(text -> " (" + text + ")")
+                .orElse("");
+    }
 
-private static String outcome(Deployment deployment, boolean failed) {
+    private static String outcome(Deployment deployment, boolean failed) {
         String done = deployment.rollback() ? " rolled back" : " deployed";
         String attempted = deployment.rollback() ? " failed to roll back" : " failed to deploy";
         return "stack " + deployment.stack() + (failed ? attempted : done);
@@ -167,10 +172,10 @@ private static String outcome(Deployment deployment, boolean failed) {
                                                 "unfinished",
                                                 entry.isUnfinished()))));
         if (!entry.revision().commit().isEmpty()) {
-data.put("commit", entry.revision().commit());
-data.put("tree", Words.lower(entry.revision().tree()));
-}
-data.putAll(entry.specsAsData());
+            data.put("commit", entry.revision().commit());
+            data.put("tree", Words.lower(entry.revision().tree()));
+        }
+        data.putAll(entry.specsAsData());
         return data;
     }
 }

@@ -9,7 +9,6 @@ import belt.operations.applications.stack.release.ReleaseList.Row;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 
@@ -31,7 +30,9 @@ final class ReleaseTable {
                                 row.data()
                                         .map(point -> "from " + age(point.taken(), now) + " ago")
                                         .orElse("-"))
-                .wide("MIGRATIONS", row -> text(row, entry -> String.join(", ", entry.data().migrations())))
+                .wide(
+                        "MIGRATIONS",
+                        row -> text(row, entry -> String.join(", ", entry.data().migrations())))
                 .data(ReleaseTable::data);
     }
 
@@ -52,16 +53,17 @@ final class ReleaseTable {
         data.put("number", row.number());
         data.put("status", status(row));
         data.put("restorable", row.restorable());
-        row.entry().ifPresent(entry -> {
-            Revision revision = entry.revision();
-            if (!revision.commit().isEmpty()) {
-                data.put("commit", revision.commit());
-                data.put("tree", Words.lower(revision.tree()));
-            }
-            data.put("author", entry.who());
-            data.put("at", entry.at().toString());
-            data.put("migrations", entry.data().migrations());
-        });
+        row.entry()
+                .ifPresent(entry -> {
+                    Revision revision = entry.revision();
+                    if (!revision.commit().isEmpty()) {
+                        data.put("commit", revision.commit());
+                        data.put("tree", Words.lower(revision.tree()));
+                    }
+                    data.put("author", entry.who());
+                    data.put("at", entry.at().toString());
+                    data.put("migrations", entry.data().migrations());
+                });
         data.put(
                 "snapshots",
                 row.data().stream()

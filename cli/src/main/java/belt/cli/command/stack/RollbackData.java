@@ -1,22 +1,19 @@
 package belt.cli.command.stack;
 
-import belt.operations.data.volume.ClaimedVolume;
-import belt.operations.data.DataWiring;
-import java.util.HashSet;
-import java.util.Objects;
-import java.util.Optional;
-import belt.operations.applications.stack.plan.ReleaseAdvice;
-import belt.operations.data.volume.RetainedCopy;
-import belt.operations.workspace.invocation.Risk;
-import belt.operations.data.volume.VolumeMove;
-
 import belt.cli.command.Call;
 import belt.core.BeltException;
-import belt.model.VolumeIdentity;
 import belt.model.state.ReturnPoint;
+import belt.operations.applications.stack.plan.ReleaseAdvice;
 import belt.operations.applications.stack.release.RollbackTarget;
+import belt.operations.data.DataWiring;
+import belt.operations.data.volume.ClaimedVolume;
+import belt.operations.data.volume.RetainedCopy;
+import belt.operations.data.volume.VolumeMove;
+import belt.operations.workspace.invocation.Risk;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 
 /// Says what a rollback does to data, and asks for consent to discard writes. Used once, by the command's thread.
 final class RollbackData {
@@ -56,7 +53,9 @@ final class RollbackData {
                             "to return the data too, which discards %s: %s"
                                     .formatted(
                                             point.describeLoss(),
-                                            recommended(ReleaseAdvice.commandWithData(stack, target.release()))));
+                                            recommended(
+                                                    ReleaseAdvice.commandWithData(
+                                                            stack, target.release()))));
             return;
         }
         call.risks()
@@ -65,7 +64,8 @@ final class RollbackData {
                                 .formatted(
                                         stack,
                                         point.describeLoss(),
-                                        ReleaseTable.age(point.taken(), call.io().clock().instant())),
+                                        ReleaseTable.age(
+                                                point.taken(), call.io().clock().instant())),
                         Risk.DATA_LOSS);
         before = ClaimedVolume.list(call.apis().recentManager());
     }
@@ -73,13 +73,16 @@ final class RollbackData {
     /// Prints the commands that bring the discarded data back.
     void report() throws InterruptedException {
         if (!target.withData()) {
-return;
-}
-ReturnPoint point = target.data().orElse(null);
-if (point == null) {
-call.out().say("an earlier attempt has returned the data, and retained what it discarded: " + recommended("belt volume ls --retained"));
-return;
-}
+            return;
+        }
+        ReturnPoint point = target.data().orElse(null);
+        if (point == null) {
+            call.out()
+                    .say(
+                            "an earlier attempt has returned the data, and retained what it discarded: "
+                                    + recommended("belt volume ls --retained"));
+            return;
+        }
         List<String> returned = point.parts().stream().map(part -> part.volume().name()).toList();
         List<RetainedCopy> copies = retainedCopies();
         var reported = new HashSet<String>();
@@ -92,7 +95,8 @@ return;
                             .filter(each -> returned.contains(each.name()))
                             .toList();
             List<String> names = group.stream().map(ClaimedVolume::name).toList();
-            List<String> ids = group.stream().flatMap(each -> findCopy(copies, each).stream()).toList();
+            List<String> ids =
+                    group.stream().flatMap(each -> findCopy(copies, each).stream()).toList();
             reported.addAll(names);
             call.out()
                     .say(
@@ -103,11 +107,16 @@ return;
                                             recommended(
                                                     "belt volume move --retained %s %s %s"
                                                             .formatted(
-                                                                    ids.size() == group.size() ? String.join(",", ids) : "ID",
+                                                                    ids.size() == group.size()
+                                                                            ? String.join(",", ids)
+                                                                            : "ID",
                                                                     volume.name(),
                                                                     volume.claim().hostname()))));
             if (ids.size() < group.size()) {
-                call.out().say("an admin finds the ID with " + recommended("belt volume ls --retained"));
+                call.out()
+                        .say(
+                                "an admin finds the ID with "
+                                        + recommended("belt volume ls --retained"));
             }
         }
     }
@@ -122,7 +131,6 @@ return;
         }
     }
 
-    /// Snapshots have the same former identity, but are older.
     private static Optional<String> findCopy(List<RetainedCopy> newestFirst, ClaimedVolume volume) {
         return newestFirst.stream()
                 .filter(copy -> copy.volume().equals(volume.name()))

@@ -1,18 +1,17 @@
 package belt.cli.command.stack;
 
-import belt.cli.command.Exit;
-import belt.operations.applications.stack.release.ReleaseList;
-import belt.operations.workspace.invocation.RequestProblem;
-import belt.operations.applications.stack.release.RollbackPlanner;
-import belt.operations.applications.stack.release.RollbackTarget;
-
 import belt.cli.command.Call;
 import belt.cli.command.Execution;
+import belt.cli.command.Exit;
 import belt.cli.command.Opt;
 import belt.cli.command.Spec;
 import belt.cli.output.View;
 import belt.client.ClusterClient;
 import belt.core.BeltException;
+import belt.operations.applications.stack.release.ReleaseList;
+import belt.operations.applications.stack.release.RollbackPlanner;
+import belt.operations.applications.stack.release.RollbackTarget;
+import belt.operations.workspace.invocation.RequestProblem;
 import java.util.List;
 import java.util.Optional;
 
@@ -58,7 +57,9 @@ public final class RollbackOptions {
 
         Optional<RollbackPlanner.Rollback> planned =
                 RollbackPlanner.plan(
-                        manager, stack, new RollbackTarget.Choice(call.find(to), call.has(withData)));
+                        manager,
+                        stack,
+                        new RollbackTarget.Choice(call.find(to), call.has(withData)));
         if (planned.isPresent()) {
             return rollback.run(call, planned.get());
         }
@@ -66,7 +67,9 @@ public final class RollbackOptions {
                 .say(
                         "this is the current release of stack "
                                 + stack
-                                + (call.has(withData) ? ", and its data has already returned" : ""));
+                                + (call.has(withData)
+                                        ? ", and its data has already returned"
+                                        : ""));
         return Execution.of(call, List.of()).run(call.out()::nothingToDo);
     }
 }

@@ -52,18 +52,34 @@ public final class RollbackRun {
                             .toList());
         }
         long number = rollback.target().release().number();
-rollback.target().entry().ifPresent(entry -> call.out().say(
-"restoring release %d%s, which %s deployed %s ago".formatted(number,
-entry.revision().commit().isEmpty() ? "" : " (" + entry.revision().text() + ")", entry.who(), ReleaseTable.age(entry.at(), call.io().clock().instant()))));
-var data = new RollbackData(call, stack, rollback.target());
-return deployment.run(
+        rollback.target()
+                .entry()
+                .ifPresent(entry ->
+                        call.out()
+                                .say(
+                                        "restoring release %d%s, which %s deployed %s ago"
+                                                .formatted(
+                                                        number,
+                                                        entry.revision().commit().isEmpty()
+                                                                ? ""
+                                                                : " ("
+                                                                        + entry.revision().text()
+                                                                        + ")",
+                                                        entry.who(),
+                                                        ReleaseTable.age(
+                                                                entry.at(),
+                                                                call.io().clock().instant()))));
+        var data = new RollbackData(call, stack, rollback.target());
+        return deployment.run(
                 execution ->
                         execution
                                 .guarded(() ->
                                         RollbackChecks.checkImages(
                                                 manager, plan, call.risks()::accept))
-                                .guarded(data::confirm).asking("Roll back stack " + stack + "?"), () -> {
-data.report();
+                                .guarded(data::confirm)
+                                .asking("Roll back stack " + stack + "?"),
+                () -> {
+                    data.report();
                     if (!call.has(detach)) {
                         deployment.awaitServices();
                         failed.forEach(name ->

@@ -19,11 +19,14 @@ final class StackRollback implements Command {
                 .executingItsPlan()
                 .example("belt stack rollback shop", "show the changes and prompt for confirmation")
                 .example("belt stack rollback --plan shop", "preview the changes")
-.example("belt stack rollback --list shop", "list the releases")
-.example("belt stack rollback --to 3 --with-data shop", "restore release 3 and its data")
-.note("A rollback restores services with their images, secrets, configs and files. It does not"
-+ " run jobs, and restores data only with --with-data. Each additional rollback goes back one more release. The exit"
-+ " code is 10 if no earlier release is available.");
+                .example("belt stack rollback --list shop", "list the releases")
+                .example(
+                        "belt stack rollback --to 3 --with-data shop",
+                        "restore release 3 and its data")
+                .note(
+                        "A rollback restores services with their images, secrets, configs and files. It does not"
+                                + " run jobs, and restores data only with --with-data. Each additional rollback goes back one more release. The exit"
+                                + " code is 10 if no earlier release is available.");
     }
 
     @Override

@@ -101,14 +101,19 @@ final class Up implements Command {
                 StarterFile.offer(call, starter).orElseGet(() -> FileArgument.read(call));
         starter.requireConsistent(call, file);
         try {
-return run(call.onClusterOf(file), file);
-} catch (BeltException e) {
-// The file has selected the cluster, and a rollback must not go to another one.
-e.remedy().filter(command -> command.matches("belt (compose|stack) rollback .*"))
-.filter(_ -> call.find(Globals.ENVIRONMENT).isEmpty() && !call.findClusterName().equals(Optional.of(file.name())))
-.ifPresent(command -> e.withRemedy("belt -c " + file.name() + command.substring("belt".length())));
-throw e;
-}
+            return run(call.onClusterOf(file), file);
+        } catch (BeltException e) {
+            // The file has selected the cluster, and a rollback must not go to another one.
+            e.remedy()
+                    .filter(command -> command.matches("belt (compose|stack) rollback .*"))
+                    .filter(_ ->
+                            call.find(Globals.ENVIRONMENT).isEmpty()
+                                    && !call.findClusterName().equals(Optional.of(file.name())))
+                    .ifPresent(command ->
+                            e.withRemedy(
+                                    "belt -c " + file.name() + command.substring("belt".length())));
+            throw e;
+        }
     }
 
     private int run(Call call, ClusterFile file) throws InterruptedException {

@@ -1,34 +1,33 @@
 package belt.control.deploy;
 
-import java.util.ArrayList;
-import belt.store.ChangeAuthor;
-import belt.model.state.DataSnapshot;
-import belt.model.deploy.DeploymentState;
-import belt.control.wait.Failed;
-import java.util.function.Function;
 import belt.control.ops.HandoverOps;
-import belt.model.backup.HandoverRequest;
-import java.util.HashMap;
-import java.util.LinkedHashMap;
+import belt.control.wait.Failed;
+import belt.control.wait.JobRun;
+import belt.core.Sha256;
 import belt.model.NodeId;
 import belt.model.NodeState;
-import java.util.Optional;
-import belt.model.state.ReleaseLog;
-import belt.core.Sha256;
-import java.util.stream.Stream;
+import belt.model.Service;
 import belt.model.TypedResource;
 import belt.model.VolumeClaim;
-import belt.model.backup.VolumeHandover;
 import belt.model.VolumeIdentity;
-
-import belt.model.deploy.request.DeploymentStep.ReturnData;
+import belt.model.backup.HandoverRequest;
+import belt.model.backup.VolumeHandover;
 import belt.model.backup.VolumeHandover.State;
-import belt.store.Action;
-import belt.store.View;
+import belt.model.deploy.DeploymentState;
 import belt.model.deploy.Failure;
-import belt.control.wait.JobRun;
-import belt.model.Service;
+import belt.model.deploy.request.DeploymentStep.ReturnData;
+import belt.model.state.DataSnapshot;
+import belt.model.state.ReleaseLog;
+import belt.store.Action;
+import belt.store.ChangeAuthor;
+import belt.store.View;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /// Returns a stack's volumes to their snapshots while none of its services runs. Each node's volumes change together, in a
 /// {@link VolumeHandover}. Each call makes at most one transaction, which it derives from the services, the handovers and the stack's
@@ -42,7 +41,8 @@ record DataReturn(ObjectWrites objects, StateWriter writer, ReturnData step, Ste
 
     /// @return false if it has to wait
     boolean proceed() {
-        VolumeHandover handover = read(this::findOpenHandover).map(TypedResource::value).orElse(null);
+        VolumeHandover handover =
+                read(this::findOpenHandover).map(TypedResource::value).orElse(null);
         if (handover != null) {
             return await(handover);
         }
@@ -70,7 +70,9 @@ record DataReturn(ObjectWrites objects, StateWriter writer, ReturnData step, Ste
             VolumeHandover first = next.getFirst();
             writer.store(
                     writer.state(),
-                    List.of(new Action.PutResource(VolumeHandover.KIND.encode(first.id(), first), 0)));
+                    List.of(
+                            new Action.PutResource(
+                                    VolumeHandover.KIND.encode(first.id(), first), 0)));
         }
         return true;
     }
@@ -79,7 +81,9 @@ record DataReturn(ObjectWrites objects, StateWriter writer, ReturnData step, Ste
         String volumes = String.join(", ", handover.volumes());
         if (handover.state() == State.FAILED
                 || (handover.state() == State.COMMITTED && !handover.error().isEmpty())) {
-            throw failed("volume " + volumes + " has not returned: " + handover.error(), "belt volume ls");
+            throw failed(
+                    "volume " + volumes + " has not returned: " + handover.error(),
+                    "belt volume ls");
         }
         if (handover.state() == State.ACTIVATING) {
             patience.requireTime(handover.hostname() + " has activated the snapshot of " + volumes);
@@ -114,7 +118,8 @@ record DataReturn(ObjectWrites objects, StateWriter writer, ReturnData step, Ste
             return Optional.of(true);
         }
 
-        boolean changed = step.parts().isEmpty() || read(this::pending).size() < step.parts().size();
+        boolean changed =
+                step.parts().isEmpty() || read(this::pending).size() < step.parts().size();
         Failure explained =
                 changed
                         ? failure.leaving(
@@ -130,23 +135,36 @@ record DataReturn(ObjectWrites objects, StateWriter writer, ReturnData step, Ste
         return Optional.of(true);
     }
 
-/// From here on, a failure must not start the newer code again.
-private void record(VolumeHandover committed) {
-writer.store(writer.state().withoutStopped(), read(view -> recording(view, committed.volumes())));
-}
+    /// From here on, a failure must not start the newer code again.
+    private void record(VolumeHandover committed) {
+        writer.store(
+                writer.state().withoutStopped(),
+                read(view -> recording(view, committed.volumes())));
+    }
 
-private List<Action> recording(View view, List<String> volumes) {
-boolean complete = pending(view).stream().allMatch(part -> volumes.contains(part.volume()));
-var releases = new Releases(view, writer.stack());
-var actions = new ArrayList<>(releases.changeLog(log -> log.returning(step.first(), volumes, complete ? step.release() : 0)));
-// The snapshots of retries show discarded states, and would displace that of the next deployment.
-releases.log().since(step.first()).stream()
-.map(ReleaseLog.Entry::deployment)
-.filter(id -> complete && step.parts().stream().noneMatch(part -> part.snapshot().equals(id)))
-.flatMap(id -> view.resource(DataSnapshot.KIND, id).stream())
-.forEach(stored -> actions.add(new Action.RemoveResource(stored.kind(), stored.name(), stored.meta().version())));
-return actions;
-}
+    private List<Action> recording(View view, List<String> volumes) {
+        boolean complete = pending(view).stream().allMatch(part -> volumes.contains(part.volume()));
+        var releases = new Releases(view, writer.stack());
+        var actions =
+                new ArrayList<>(
+                        releases.changeLog(log ->
+                                log.returning(
+                                        step.first(), volumes, complete ? step.release() : 0)));
+        // The snapshots of retries show discarded states, and would displace that of the next
+        // deployment.
+        releases.log().since(step.first()).stream()
+                .map(ReleaseLog.Entry::deployment)
+                .filter(id ->
+                        complete
+                                && step.parts().stream()
+                                        .noneMatch(part -> part.snapshot().equals(id)))
+                .flatMap(id -> view.resource(DataSnapshot.KIND, id).stream())
+                .forEach(stored ->
+                        actions.add(
+                                new Action.RemoveResource(
+                                        stored.kind(), stored.name(), stored.meta().version())));
+        return actions;
+    }
 
     /// The parts that the log does not list as returned.
     private List<ReturnData.Part> pending(View view) {
@@ -161,9 +179,10 @@ return actions;
 
     private Optional<TypedResource<VolumeHandover>> findOpenHandover(View view) {
         ReleaseLog log = new Releases(view, writer.stack()).log();
-return pending(view).stream()
-.filter(part -> log.findDeployment(part.snapshot()).isPresent())
-.flatMap(part -> view.resource(VolumeHandover.KIND, handoverId(part.volume())).stream())
+        return pending(view).stream()
+                .filter(part -> log.findDeployment(part.snapshot()).isPresent())
+                .flatMap(part ->
+                        view.resource(VolumeHandover.KIND, handoverId(part.volume())).stream())
                 .map(VolumeHandover.KIND::typed)
                 .findFirst();
     }
@@ -180,12 +199,13 @@ return pending(view).stream()
                 .filter(service ->
                         !service.spec().job()
                                 || service.spec().schedule().isPresent()
-                                || !hasEnded(JobRun.of(view, service))).toList();
-}
+                                || !hasEnded(JobRun.of(view, service)))
+                .toList();
+    }
 
-private static boolean hasEnded(JobRun run) {
-return run.failed() || run.isComplete();
-}
+    private static boolean hasEnded(JobRun run) {
+        return run.failed() || run.isComplete();
+    }
 
     /// One for each node that has pending volumes.
     private List<VolumeHandover> planHandovers(View view) {
@@ -199,20 +219,20 @@ return run.failed() || run.isComplete();
 
     private DataSnapshot.Volume requireCopy(View view, ReturnData.Part part) {
         return new Releases(view, writer.stack())
-                .log()
-                .findDeployment(part.snapshot())
-                .filter(entry -> entry.number() >= step.first())
-                .flatMap(entry -> view.find(DataSnapshot.KIND, entry.deployment()))
-                .filter(snapshot -> snapshot.stack().equals(writer.stack()))
-                .stream()
-                .flatMap(snapshot -> snapshot.present().stream())
-                .filter(volume -> volume.name().equals(part.volume()))
-                .findFirst()
-                .orElseThrow(() ->
-                        failed(
-                                "stack %s no longer has the snapshot of volume %s"
-                                        .formatted(writer.stack(), part.volume()),
-                                "belt stack rollback --list " + writer.stack()));
+                        .log()
+                        .findDeployment(part.snapshot())
+                        .filter(entry -> entry.number() >= step.first())
+                        .flatMap(entry -> view.find(DataSnapshot.KIND, entry.deployment()))
+                        .filter(snapshot -> snapshot.stack().equals(writer.stack()))
+                        .stream()
+                        .flatMap(snapshot -> snapshot.present().stream())
+                        .filter(volume -> volume.name().equals(part.volume()))
+                        .findFirst()
+                        .orElseThrow(() ->
+                                failed(
+                                        "stack %s no longer has the snapshot of volume %s"
+                                                .formatted(writer.stack(), part.volume()),
+                                        "belt stack rollback --list " + writer.stack()));
     }
 
     private VolumeHandover planHandover(View view, List<DataSnapshot.Volume> volumes) {
@@ -222,7 +242,12 @@ return run.failed() || run.isComplete();
             VolumeClaim claim = requireClaim(view, volume);
             parts.add(
                     new VolumeHandover.Part(
-                            volume.name(), claim.identity(), null, claim.node(), "", volume.copy()));
+                            volume.name(),
+                            claim.identity(),
+                            null,
+                            claim.node(),
+                            "",
+                            volume.copy()));
             Stream<VolumeIdentity> known =
                     Stream.concat(
                             Stream.ofNullable(claim.identity()),
@@ -239,8 +264,11 @@ return run.failed() || run.isComplete();
     }
 
     private static VolumeClaim requireClaim(View view, DataSnapshot.Volume volume) {
-        String place = "the snapshot of volume %s is on %s".formatted(volume.name(), volume.hostname());
-        if (view.node(volume.node()).filter(node -> node.status().state() != NodeState.DOWN).isEmpty()) {
+        String place =
+                "the snapshot of volume %s is on %s".formatted(volume.name(), volume.hostname());
+        if (view.node(volume.node())
+                .filter(node -> node.status().state() != NodeState.DOWN)
+                .isEmpty()) {
             throw failed(place + ", which is not available", "belt node ls");
         }
         return view.claim(volume.name())

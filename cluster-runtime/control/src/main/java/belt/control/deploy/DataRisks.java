@@ -1,11 +1,10 @@
 package belt.control.deploy;
 
-import belt.model.ServiceVolumes;
-
 import belt.control.wait.JobRun;
 import belt.model.ContainerSpec;
 import belt.model.Service;
 import belt.model.ServiceSpec;
+import belt.model.ServiceVolumes;
 import belt.model.deploy.DeploymentKind;
 import belt.model.deploy.request.DeploymentRequest;
 import belt.model.deploy.request.DeploymentStep;
@@ -29,12 +28,20 @@ record DataRisks(View view, DeploymentRequest request) {
         if (spec == null || request.kind() != DeploymentKind.DEPLOYMENT) {
             return List.of();
         }
-        boolean migrates = request.migrations().contains(spec.name()) && (live == null || !isRepeated(live, spec));
-        boolean endangers = migrates
-                || view.resource(DataSnapshot.KIND, request.id()).isPresent()
-                || (live != null && !live.spec().image().equals(spec.image()) && writesData(live.spec()));
+        boolean migrates =
+                request.migrations().contains(spec.name())
+                        && (live == null || !isRepeated(live, spec));
+        boolean endangers =
+                migrates
+                        || view.resource(DataSnapshot.KIND, request.id()).isPresent()
+                        || (live != null
+                                && !live.spec().image().equals(spec.image())
+                                && writesData(live.spec()));
         return endangers
-                ? new Releases(view, request.stack()).changeLog(log -> log.risking(request.id(), migrates ? List.of(spec.name()) : List.of()))
+                ? new Releases(view, request.stack())
+                        .changeLog(log ->
+                                log.risking(
+                                        request.id(), migrates ? List.of(spec.name()) : List.of()))
                 : List.of();
     }
 
@@ -52,7 +59,8 @@ record DataRisks(View view, DeploymentRequest request) {
 
     private boolean writesData(ServiceSpec spec) {
         var volumes = new ServiceVolumes(spec);
-        return spec.hasClaims() && !spec.job()
+        return spec.hasClaims()
+                && !spec.job()
                 && view.claims().stream()
                         .filter(claim -> volumes.writes(claim.volume()))
                         .flatMap(claim -> view.copies(claim.volume()).values().stream())

@@ -112,7 +112,9 @@ public final class DeploymentOps {
                         view.version(),
                         attributed,
                         request.steps().size(),
-                        part + 1, incarnation(view), new Releases(view, request.stack()).revisionOf(request));
+                        part + 1,
+                        incarnation(view),
+                        new Releases(view, request.stack()).revisionOf(request));
         return List.of(
                 slice,
                 ResourceChange.put(

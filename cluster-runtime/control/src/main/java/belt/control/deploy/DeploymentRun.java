@@ -129,7 +129,10 @@ final class DeploymentRun {
 
     private Deployment identity(DeploymentState state) {
         return new Deployment(
-                state.header().stack(), id, state.header().kind() == DeploymentKind.ROLLBACK, state.header().revision());
+                state.header().stack(),
+                id,
+                state.header().kind() == DeploymentKind.ROLLBACK,
+                state.header().revision());
     }
 
     private boolean attempt(StateWriter writer) throws InterruptedException {

@@ -1,10 +1,8 @@
 package belt.control.deploy;
 
-import belt.model.Dialect;
 import belt.model.Network;
 import belt.model.NetworkAttachmentConfig;
 import belt.model.NetworkSpec;
-import belt.model.NodeState;
 import belt.model.Service;
 import belt.model.ServiceSpec;
 import belt.model.deploy.DeploymentState;

@@ -1,18 +1,17 @@
 package belt.control.deploy;
 
-import belt.model.deploy.request.DeploymentStep;
-import belt.model.deploy.DeploymentState;
-import belt.model.deploy.DeploymentKind;
-import belt.model.Revision;
-import java.util.function.UnaryOperator;
-import belt.model.state.ReleaseLog;
 import belt.core.StackLabel;
 import belt.model.Deployment;
 import belt.model.Edit;
 import belt.model.PastChange;
+import belt.model.Revision;
 import belt.model.Service;
 import belt.model.ServiceSpec;
+import belt.model.deploy.DeploymentKind;
+import belt.model.deploy.DeploymentState;
 import belt.model.deploy.request.DeploymentRequest;
+import belt.model.deploy.request.DeploymentStep;
+import belt.model.state.ReleaseLog;
 import belt.model.state.StackReleases;
 import belt.store.Action;
 import belt.store.View;
@@ -20,6 +19,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /// The actions with which deployments change a stack's releases and its history.
 record Releases(View view, String stack) {
@@ -33,38 +33,51 @@ record Releases(View view, String stack) {
     }
 
     ReleaseLog log() {
-return find().map(StackReleases::log).orElse(ReleaseLog.NONE);
-}
+        return find().map(StackReleases::log).orElse(ReleaseLog.NONE);
+    }
 
-/// Empty if nothing changes.
-List<Action> changeLog(UnaryOperator<ReleaseLog> change) {
-return find().flatMap(stored -> Optional.of(change.apply(stored.log())).filter(log -> !log.equals(stored.log())).map(stored::withLog))
-.map(changed -> replace(Optional.of(changed))).orElse(List.of());
-}
+    /// Empty if nothing changes.
+    List<Action> changeLog(UnaryOperator<ReleaseLog> change) {
+        return find().flatMap(stored ->
+                        Optional.of(change.apply(stored.log()))
+                                .filter(log -> !log.equals(stored.log()))
+                                .map(stored::withLog))
+                .map(changed -> replace(Optional.of(changed)))
+                .orElse(List.of());
+    }
 
-/// The releases that a client has sent, with the leader's own entries in their log. A new release gets its number here.
-StackReleases logged(StackReleases sent, String id, DeploymentState.Header header) {
-ReleaseLog stored = log();
-var log = new ReleaseLog(Math.max(stored.last(), sent.log().last()), sent.log().current(), stored.entries());
-if (header.kind() != DeploymentKind.DEPLOYMENT || sent.currentSaved() || log.findDeployment(id).isPresent()) {
-return sent.withLog(log);
-}
-Instant begun = view.resource(DeploymentState.KIND, id).orElseThrow().meta().updatedAt();
-return sent.withLog(log.adding(id, header.revision(), header.who(), begun));
-}
+    /// The releases that a client has sent, with the leader's own entries in their log. A new release gets its number here.
+    StackReleases logged(StackReleases sent, String id, DeploymentState.Header header) {
+        ReleaseLog stored = log();
+        var log =
+                new ReleaseLog(
+                        Math.max(stored.last(), sent.log().last()),
+                        sent.log().current(),
+                        stored.entries());
+        if (header.kind() != DeploymentKind.DEPLOYMENT
+                || sent.currentSaved()
+                || log.findDeployment(id).isPresent()) {
+            return sent.withLog(log);
+        }
+        Instant begun = view.resource(DeploymentState.KIND, id).orElseThrow().meta().updatedAt();
+        return sent.withLog(log.adding(id, header.revision(), header.who(), begun));
+    }
 
-/// That of the release which a request deploys or restores.
-Revision revisionOf(DeploymentRequest request) {
-for (DeploymentStep step : request.steps().reversed()) {
-if (step instanceof DeploymentStep.StoreReleases(StackReleases sent) && sent != null) {
-return request.kind() == DeploymentKind.DEPLOYMENT ? sent.origin().revision()
-: log().find(sent.log().current()).map(ReleaseLog.Entry::revision).orElse(Revision.NONE);
-}
-}
-return Revision.NONE;
-}
+    /// That of the release which a request deploys or restores.
+    Revision revisionOf(DeploymentRequest request) {
+        for (DeploymentStep step : request.steps().reversed()) {
+            if (step instanceof DeploymentStep.StoreReleases(StackReleases sent) && sent != null) {
+                return request.kind() == DeploymentKind.DEPLOYMENT
+                        ? sent.origin().revision()
+                        : log().find(sent.log().current())
+                                .map(ReleaseLog.Entry::revision)
+                                .orElse(Revision.NONE);
+            }
+        }
+        return Revision.NONE;
+    }
 
-private long version() {
+    private long version() {
         return view.resource(StackReleases.KIND, stack)
                 .map(stored -> stored.meta().version())
                 .orElse(0L);
@@ -127,7 +140,9 @@ private long version() {
         Edit entry = new Edit.OfLarge(Deployment.FAILURE, stack);
         return view.history().stream()
                         .anyMatch(each ->
-                                each.edit().equals(entry) && each.deployment() != null && deployment.text().equals(each.deployment().text()))
+                                each.edit().equals(entry)
+                                        && each.deployment() != null
+                                        && deployment.text().equals(each.deployment().text()))
                 ? List.of()
                 : List.of(
                         new Action.RecordChange(

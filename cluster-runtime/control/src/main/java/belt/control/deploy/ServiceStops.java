@@ -1,20 +1,10 @@
 package belt.control.deploy;
 
 import belt.model.Dialect;
-import belt.model.Network;
-import belt.model.NetworkAttachmentConfig;
-import belt.model.NetworkSpec;
 import belt.model.NodeState;
 import belt.model.Service;
 import belt.model.ServiceSpec;
-import belt.model.deploy.DeploymentState;
-import belt.model.deploy.request.DeploymentStep;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
 
 /// Stops services for a step of a deployment, and notes which of them start again after a failure.
 record ServiceStops(ObjectWrites objects, StateWriter writer) {

@@ -100,12 +100,12 @@ record Steps(
 
     boolean execute(DeploymentStep step) throws InterruptedException {
         List<Action> risk = read(view -> new DataRisks(view, request).before(step));
-if (!risk.isEmpty()) {
-writer.store(writer.state(), risk);
-return true;
-}
+        if (!risk.isEmpty()) {
+            writer.store(writer.state(), risk);
+            return true;
+        }
 
-Proposer log = writer.advancing();
+        Proposer log = writer.advancing();
         switch (step) {
             case CreateService(var spec) -> objects.create(log, spec);
             case UpdateService(var id, var spec) -> {
@@ -171,9 +171,9 @@ Proposer log = writer.advancing();
                             claim -> objects.claims(log).remove(volume, claim.meta().version()));
             case ReassignClaims reassignment -> reassign(reassignment);
             case DeploymentStep.ReturnData data -> {
-return new DataReturn(objects, writer, data, patience).proceed();
-}
-case StoreReleases(var releases) -> storeReleases(releases);
+                return new DataReturn(objects, writer, data, patience).proceed();
+            }
+            case StoreReleases(var releases) -> storeReleases(releases);
             case FinishRelease(var deployment) -> {
                 List<Action> actions =
                         read(view -> new Releases(view, request.stack()).finish(deployment, true));
@@ -357,7 +357,12 @@ case StoreReleases(var releases) -> storeReleases(releases);
 
     /// Without room, keeping the older releases would make a rollback skip one.
     private void storeReleases(@Nullable StackReleases sent) {
-StackReleases next = sent == null ? null : read(view -> new Releases(view, request.stack()).logged(sent, request.id(), writer.state().header()));
+        StackReleases next =
+                sent == null
+                        ? null
+                        : read(view ->
+                                new Releases(view, request.stack())
+                                        .logged(sent, request.id(), writer.state().header()));
         boolean fits =
                 next == null || read(view -> new Releases(view, request.stack()).hasRoomFor(next));
         DeploymentState state = writer.state().advanced();
@@ -423,14 +428,15 @@ StackReleases next = sent == null ? null : read(view -> new Releases(view, reque
             return Optional.empty();
         }
         for (DeploymentStep step : request.steps().subList(0, state.next() + 1)) {
-if (step instanceof DeploymentStep.ReturnData data) {
-Optional<Boolean> settled = new DataReturn(objects, writer, data, patience).undo(failure);
-if (settled.isPresent()) {
-return settled;
-}
-}
-}
-DeploymentStep current = request.steps().get(state.next());
+            if (step instanceof DeploymentStep.ReturnData data) {
+                Optional<Boolean> settled =
+                        new DataReturn(objects, writer, data, patience).undo(failure);
+                if (settled.isPresent()) {
+                    return settled;
+                }
+            }
+        }
+        DeploymentStep current = request.steps().get(state.next());
         if (current instanceof ReplaceNetwork step
                 && objects.findNetwork(step.interim().name()).isPresent()) {
             String restored =

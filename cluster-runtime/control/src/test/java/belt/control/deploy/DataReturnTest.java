@@ -1,37 +1,36 @@
 package belt.control.deploy;
 
-import java.util.stream.Stream;
-import java.util.ArrayList;
-import belt.pki.ClusterCa;
-import belt.model.state.DataSnapshot;
-import belt.model.deploy.DeploymentKind;
-import belt.model.deploy.DeploymentState;
-import belt.model.deploy.request.DeploymentStep;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import belt.control.FakeClock;
-import belt.model.state.ReleaseLog;
-import belt.model.ServiceSpec;
+import belt.control.Specs;
 import belt.core.StackLabel;
-import belt.model.state.StackReleases;
+import belt.model.Node;
+import belt.model.Service;
+import belt.model.ServiceSpec;
 import belt.model.StoredResource;
 import belt.model.VolumeClaim;
 import belt.model.VolumeIdentity;
-
-import static org.assertj.core.api.Assertions.assertThat;
-
-import belt.control.Specs;
 import belt.model.backup.VolumeHandover;
 import belt.model.backup.VolumeHandover.State;
+import belt.model.deploy.DeploymentKind;
+import belt.model.deploy.DeploymentState;
 import belt.model.deploy.Failure;
+import belt.model.deploy.request.DeploymentStep;
 import belt.model.deploy.request.DeploymentStep.ReturnData;
-import belt.model.Node;
-import belt.model.Service;
+import belt.model.state.DataSnapshot;
+import belt.model.state.ReleaseLog;
+import belt.model.state.StackReleases;
+import belt.pki.ClusterCa;
 import belt.store.Action;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /// A rollback returns two volumes on two nodes. The test decides their handovers. `-Dsimulation.count=N` runs more seeds.
@@ -44,23 +43,50 @@ class DataReturnTest {
 
     private static DeployingCluster cluster() {
         var shop = new DeployingCluster(CA);
-        List<Node> nodes = Stream.of("node2", "node3").map(name -> shop.cluster.join(Specs.withHandovers(Specs.node(name)))).toList();
-        shop.finish(shop.submit(DeploymentKind.DEPLOYMENT,
-                List.of(new DeploymentStep.StoreReleases(StackReleases.NONE.numbered(true).withDeployment("d1").withFinished(false)),
-                        new DeploymentStep.CreateService(web("app:2"))), List.of()));
+        List<Node> nodes =
+                Stream.of("node2", "node3")
+                        .map(name -> shop.cluster.join(Specs.withHandovers(Specs.node(name))))
+                        .toList();
+        shop.finish(
+                shop.submit(
+                        DeploymentKind.DEPLOYMENT,
+                        List.of(
+                                new DeploymentStep.StoreReleases(
+                                        StackReleases.NONE
+                                                .numbered(true)
+                                                .withDeployment("d1")
+                                                .withFinished(false)),
+                                new DeploymentStep.CreateService(web("app:2"))),
+                        List.of()));
         var volumes = new ArrayList<DataSnapshot.Volume>();
         for (String volume : VOLUMES) {
             Node node = nodes.get(volumes.size());
             VolumeIdentity identity = VolumeIdentity.create();
-            shop.cluster.propose(new Action.PutClaim(VolumeClaim.of(volume, node).withIdentity(identity), 0));
-            volumes.add(new DataSnapshot.Volume(volume, node.id(), node.description().hostname(), identity, 1, "copy-of-" + volume, false));
+            shop.cluster.propose(
+                    new Action.PutClaim(VolumeClaim.of(volume, node).withIdentity(identity), 0));
+            volumes.add(
+                    new DataSnapshot.Volume(
+                            volume,
+                            node.id(),
+                            node.description().hostname(),
+                            identity,
+                            1,
+                            "copy-of-" + volume,
+                            false));
         }
-        shop.cluster.propose(new Action.PutResource(DataSnapshot.KIND.encode("d1", new DataSnapshot("shop", 1, Instant.EPOCH, Duration.ZERO, volumes, "")), 0));
+        shop.cluster.propose(
+                new Action.PutResource(
+                        DataSnapshot.KIND.encode(
+                                "d1",
+                                new DataSnapshot(
+                                        "shop", 1, Instant.EPOCH, Duration.ZERO, volumes, "")),
+                        0));
         return shop;
     }
 
     private static ServiceSpec web(String image) {
-        return Specs.withImage(Specs.replicated("web", 2), image).withLabels(Map.of(StackLabel.NAME, "shop"));
+        return Specs.withImage(Specs.replicated("web", 2), image)
+                .withLabels(Map.of(StackLabel.NAME, "shop"));
     }
 
     private Service web() {
@@ -68,10 +94,18 @@ class DataReturnTest {
     }
 
     private String rollBack(List<String> volumes) {
-        return shop.submit(DeploymentKind.ROLLBACK,
-                List.of(new DeploymentStep.KeepCreated(),
-                        new ReturnData(1, 2, volumes.stream().map(volume -> new ReturnData.Part("d1", volume)).toList()),
-                        new DeploymentStep.UpdateService(web().id(), web("app:1"))), List.of());
+        return shop.submit(
+                DeploymentKind.ROLLBACK,
+                List.of(
+                        new DeploymentStep.KeepCreated(),
+                        new ReturnData(
+                                1,
+                                2,
+                                volumes.stream()
+                                        .map(volume -> new ReturnData.Part("d1", volume))
+                                        .toList()),
+                        new DeploymentStep.UpdateService(web().id(), web("app:1"))),
+                List.of());
     }
 
     /// @param decision gives the next state of an undecided handover
@@ -79,15 +113,22 @@ class DataReturnTest {
         for (int round = 0; !shop.state(id).hasEnded(); round++) {
             assertThat(round).isLessThan(1_000);
             shop.pass(Duration.ofSeconds(1));
-            for (StoredResource stored : shop.cluster.store.read(view -> List.copyOf(view.resources(VolumeHandover.KIND)))) {
+            for (StoredResource stored :
+                    shop.cluster.store.read(
+                            view -> List.copyOf(view.resources(VolumeHandover.KIND)))) {
                 VolumeHandover handover = VolumeHandover.KIND.decode(stored);
                 if (handover.isUndecided()) {
-                    assertThat(shop.cluster.tasks(web().id())).allMatch(task -> task.state().terminal());
+                    assertThat(shop.cluster.tasks(web().id()))
+                            .allMatch(task -> task.state().terminal());
                     State next = decision.apply(handover);
                     if (next == State.COMMITTED || next == State.ACTIVATING) {
                         handover.parts().forEach(part -> returned.add(part.retained()));
                     }
-                    shop.cluster.propose(new Action.PutResource(VolumeHandover.KIND.encode(stored.name(), handover.withState(next)), stored.meta().version()));
+                    shop.cluster.propose(
+                            new Action.PutResource(
+                                    VolumeHandover.KIND.encode(
+                                            stored.name(), handover.withState(next)),
+                                    stored.meta().version()));
                 }
             }
         }
@@ -96,7 +137,12 @@ class DataReturnTest {
     }
 
     private ReleaseLog.Data logged() {
-        return shop.cluster.store.read(view -> new Releases(view, "shop").log()).find(2).orElseThrow().data();
+        return shop.cluster
+                .store
+                .read(view -> new Releases(view, "shop").log())
+                .find(2)
+                .orElseThrow()
+                .data();
     }
 
     private void assertRuns(String image) {
@@ -113,7 +159,9 @@ class DataReturnTest {
             shop.kills = () -> random.nextDouble() < 0.4;
             shop.commitsAnyway = random::nextBoolean;
 
-            assertThat(finish(rollBack(VOLUMES), _ -> State.COMMITTED).failure()).as("seed %d", seed).isNull();
+            assertThat(finish(rollBack(VOLUMES), _ -> State.COMMITTED).failure())
+                    .as("seed %d", seed)
+                    .isNull();
             assertThat(returned).containsExactly("copy-of-db", "copy-of-files");
             assertThat(logged().returnedTo()).isEqualTo(1);
             assertRuns("app:1");
@@ -122,16 +170,24 @@ class DataReturnTest {
 
     @Test
     void theServicesStartAgainIfNoVolumeHasChanged() {
-        assertThat(finish(rollBack(VOLUMES), _ -> State.FAILED).failure()).extracting(Failure::aftermath).isEqualTo("no data was changed");
+        assertThat(finish(rollBack(VOLUMES), _ -> State.FAILED).failure())
+                .extracting(Failure::aftermath)
+                .isEqualTo("no data was changed");
 
         assertRuns("app:2");
     }
 
     @Test
     void theyStayStoppedBetweenTheVolumesUntilTheRollbackIsRepeated() {
-        DeploymentState end = finish(rollBack(VOLUMES), handover -> handover.volumes().contains("db") ? State.COMMITTED : State.FAILED);
+        DeploymentState end =
+                finish(
+                        rollBack(VOLUMES),
+                        handover ->
+                                handover.volumes().contains("db") ? State.COMMITTED : State.FAILED);
 
-        assertThat(end.failure()).extracting(Failure::remedy).isEqualTo("belt stack rollback --to 1 --with-data shop");
+        assertThat(end.failure())
+                .extracting(Failure::remedy)
+                .isEqualTo("belt stack rollback --to 1 --with-data shop");
         assertThat(shop.cluster.running(web().id())).isEmpty();
         assertThat(logged().returned()).containsExactly("db");
         assertThat(logged().returnedTo()).isZero();
@@ -144,10 +200,14 @@ class DataReturnTest {
     @Test
     void aCancellationCancelsTheHandover() {
         String id = rollBack(VOLUMES);
-        finish(id, handover -> {
-            shop.ops().cancel(id, "ada");
-            return handover.cause() == VolumeHandover.Cause.CANCELED ? State.FAILED : handover.state();
-        });
+        finish(
+                id,
+                handover -> {
+                    shop.ops().cancel(id, "ada");
+                    return handover.cause() == VolumeHandover.Cause.CANCELED
+                            ? State.FAILED
+                            : handover.state();
+                });
 
         assertRuns("app:2");
     }
@@ -155,10 +215,12 @@ class DataReturnTest {
     @Test
     void aCancellationThatComesTooLateStartsNothing() {
         String id = rollBack(VOLUMES);
-        finish(id, _ -> {
-            shop.ops().cancel(id, "ada");
-            return State.ACTIVATING;
-        });
+        finish(
+                id,
+                _ -> {
+                    shop.ops().cancel(id, "ada");
+                    return State.ACTIVATING;
+                });
 
         assertThat(logged().returned()).containsExactly("db");
         assertThat(shop.cluster.running(web().id())).isEmpty();
@@ -169,7 +231,9 @@ class DataReturnTest {
         shop.cluster.propose(new Action.RemoveClaim("files", Action.ANY_VERSION));
         long version = web().meta().version();
 
-        assertThat(finish(rollBack(VOLUMES), _ -> State.COMMITTED).failure()).extracting(Failure::remedy).isEqualTo("belt volume move files node3");
+        assertThat(finish(rollBack(VOLUMES), _ -> State.COMMITTED).failure())
+                .extracting(Failure::remedy)
+                .isEqualTo("belt volume move files node3");
         assertThat(returned).isEmpty();
         assertThat(web().meta().version()).isEqualTo(version);
     }

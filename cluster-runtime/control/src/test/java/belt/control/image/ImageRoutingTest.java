@@ -382,7 +382,8 @@ class ImageRoutingTest {
                         List.of(),
                         "d1",
                         List.of(),
-                        List.of(), 0);
+                        List.of(),
+                        0);
         var releases =
                 new StackReleases(List.of(release), "d1", true, List.of(), List.of(), List.of());
         cluster.propose(new Action.PutResource(StackReleases.KIND.encode("shop", releases), 0));

@@ -197,8 +197,10 @@ public final class FrozenState {
     }
 
     private static void assertReleasesAndProject(View view) {
-StackReleases numbered = view.find(StackReleases.KIND, "shop").orElseThrow().numbered(true);
-assertThat(numbered.findPrevious().orElseThrow().number()).isPositive().isEqualTo(numbered.log().current() - 1);
+        StackReleases numbered = view.find(StackReleases.KIND, "shop").orElseThrow().numbered(true);
+        assertThat(numbered.findPrevious().orElseThrow().number())
+                .isPositive()
+                .isEqualTo(numbered.log().current() - 1);
         assertThat(
                         view.find(StackReleases.KIND, "shop")
                                 .orElseThrow()

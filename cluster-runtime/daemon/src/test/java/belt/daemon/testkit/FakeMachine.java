@@ -195,12 +195,13 @@ public final class FakeMachine {
     }
 
     /// A disk that also carries out the orders for snapshots.
-public FakeMachine takingSnapshots(LocalVolumes volumes) {
-disk = Optional.of(volumes);
-return features(Stream.concat(features.stream(), Stream.of(NodeDescription.SNAPSHOTS)).toList());
-}
+    public FakeMachine takingSnapshots(LocalVolumes volumes) {
+        disk = Optional.of(volumes);
+        return features(
+                Stream.concat(features.stream(), Stream.of(NodeDescription.SNAPSHOTS)).toList());
+    }
 
-/// Unless set it reports nothing about the whole node, like an older beltd.
+    /// Unless set it reports nothing about the whole node, like an older beltd.
     public FakeMachine measuredBy(MachineMeter meter) {
         machineMeter = Optional.of(meter);
         return this;

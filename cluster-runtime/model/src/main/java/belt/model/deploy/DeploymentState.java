@@ -1,8 +1,8 @@
 package belt.model.deploy;
 
-import belt.model.Revision;
 import belt.model.ResourceAccess;
 import belt.model.ResourceType;
+import belt.model.Revision;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -39,7 +39,7 @@ public record DeploymentState(
     /// @param parts the number of its {@link DeploymentPart}s
     /// @param incarnation that of the cluster at submission; empty if it was never restored from a backup
     /// @param revision of the release that it deploys or restores
-public record Header(
+    public record Header(
             String stack,
             DeploymentKind kind,
             String who,
@@ -48,7 +48,8 @@ public record Header(
             boolean attributed,
             int steps,
             int parts,
-            String incarnation, Revision revision) {}
+            String incarnation,
+            Revision revision) {}
 
     /// What the steps have done that cannot be derived from the store.
     ///
@@ -98,10 +99,10 @@ public record Header(
     }
 
     public DeploymentState withoutStopped() {
-return with(new Traces(List.of(), traces.claimed, traces.finishedRelease, traces.notices));
-}
+        return with(new Traces(List.of(), traces.claimed, traces.finishedRelease, traces.notices));
+    }
 
-public DeploymentState withClaimed(String volume) {
+    public DeploymentState withClaimed(String volume) {
         return with(
                 new Traces(
                         traces.stopped,

@@ -25,7 +25,8 @@ public record Release(
         List<Prerequisite> prerequisites,
         String replacedBy,
         List<String> failed,
-        List<String> stopped, long number) {
+        List<String> stopped,
+        long number) {
     /// A service that another one waits for.
     ///
     /// @param healthy whether it has to be healthy, rather than only started
@@ -61,14 +62,17 @@ public record Release(
     }
 
     public Release withReplacedBy(String deployment) {
-        return new Release(services, jobs, networks, prerequisites, deployment, failed, stopped, number);
+        return new Release(
+                services, jobs, networks, prerequisites, deployment, failed, stopped, number);
     }
 
     public Release withServices(List<ServiceSpec> others, List<String> stoppedOnes) {
-        return new Release(others, jobs, networks, prerequisites, replacedBy, failed, stoppedOnes, number);
-}
+        return new Release(
+                others, jobs, networks, prerequisites, replacedBy, failed, stoppedOnes, number);
+    }
 
-public Release withNumber(long other) {
-return new Release(services, jobs, networks, prerequisites, replacedBy, failed, stopped, other);
-}
+    public Release withNumber(long other) {
+        return new Release(
+                services, jobs, networks, prerequisites, replacedBy, failed, stopped, other);
+    }
 }

@@ -53,8 +53,6 @@ public record ReleaseLog(long last, long current, List<Entry> entries) {
     public record Data(
             List<String> migrations, boolean endangered, List<String> returned, long returnedTo) {
         static final Data UNTOUCHED = new Data(List.of(), false, List.of(), 0);
-
-        
     }
 
     public ReleaseLog {
@@ -102,7 +100,8 @@ public record ReleaseLog(long last, long current, List<Entry> entries) {
     }
 
     /// Records that a deployment is about to put data at risk.
-    public ReleaseLog risking(String deployment, List<String> migrations) { return changeData(
+    public ReleaseLog risking(String deployment, List<String> migrations) {
+        return changeData(
                 entry -> entry.deployment().equals(deployment),
                 data ->
                         new Data(

@@ -1,12 +1,12 @@
 package belt.model.state;
 
-import java.util.ArrayList;
-import belt.model.Revision;
 import belt.model.FileKind;
 import belt.model.ResourceAccess;
 import belt.model.ResourceType;
+import belt.model.Revision;
 import belt.model.ServiceSpec;
 import belt.model.backup.BackupJobMigration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -33,13 +33,18 @@ public record StackReleases(
         boolean currentSaved,
         boolean running,
         Origin origin,
-        List<ServiceSpec> remembered, ReleaseLog log) {
+        List<ServiceSpec> remembered,
+        ReleaseLog log) {
     /// Where the latest deployment came from.
     ///
     /// @param directory the project directory on the operator's computer; empty if unknown
     /// @param nameOverridden whether `-p` or the environment named the project
     /// @param files the relative paths of the files behind secrets and configs, by {@link #key}; older versions record none
-    public record Origin(String directory, boolean nameOverridden, Map<String, String> files, Revision revision) {
+    public record Origin(
+            String directory,
+            boolean nameOverridden,
+            Map<String, String> files,
+            Revision revision) {
         public static final Origin UNKNOWN = new Origin("", false, Map.of(), Revision.NONE);
 
         public Origin {
@@ -47,10 +52,10 @@ public record StackReleases(
         }
 
         public Origin withRevision(Revision other) {
-return new Origin(directory, nameOverridden, files, other);
-}
+            return new Origin(directory, nameOverridden, files, other);
+        }
 
-public static String key(FileKind kind, String name) {
+        public static String key(FileKind kind, String name) {
             return kind + " " + name;
         }
     }
@@ -90,7 +95,9 @@ public static String key(FileKind kind, String name) {
                 skippedJobs,
                 /* currentSaved= */ false,
                 /* running= */ false,
-                Origin.UNKNOWN, List.of(), ReleaseLog.NONE);
+                Origin.UNKNOWN,
+                List.of(),
+                ReleaseLog.NONE);
     }
 
     /// The releases before the current one, the oldest first.
@@ -134,14 +141,24 @@ public static String key(FileKind kind, String name) {
                 skippedJobs,
                 currentSaved,
                 /* running= */ false,
-                origin, remembered, log);
+                origin,
+                remembered,
+                log);
     }
 
     public StackReleases withFinished(boolean succeeded) {
         return new StackReleases(
                 earlier,
                 deployment,
-                succeeded, changed, prerequisites, skippedJobs, currentSaved, /* running= */ false, origin, remembered, log.withFinished(succeeded));
+                succeeded,
+                changed,
+                prerequisites,
+                skippedJobs,
+                currentSaved,
+                /* running= */ false,
+                origin,
+                remembered,
+                log.withFinished(succeeded));
     }
 
     public StackReleases withCurrentSaved(Release current) {
@@ -154,50 +171,82 @@ public static String key(FileKind kind, String name) {
                 skippedJobs,
                 /* currentSaved= */ true,
                 running,
-                origin, remembered, log);
+                origin,
+                remembered,
+                log);
     }
 
-/// The state while a rollback runs. Its target stays among the earlier releases, so that repeating a failed rollback completes it.
-public StackReleases rollingBack(String id, Release target) {
-boolean known = replaced().stream().anyMatch(each -> each.number() == target.number());
-return new StackReleases(
-known ? earlier : Stream.concat(replaced().stream(), Stream.of(target)).toList(),
-id, /* finished= */ false, changed, prerequisites, skippedJobs, currentSaved && known, /* running= */ false, origin, remembered, log).bounded();
-}
+    /// The state while a rollback runs. Its target stays among the earlier releases, so that repeating a failed rollback completes it.
+    public StackReleases rollingBack(String id, Release target) {
+        boolean known = replaced().stream().anyMatch(each -> each.number() == target.number());
+        return new StackReleases(
+                        known
+                                ? earlier
+                                : Stream.concat(replaced().stream(), Stream.of(target)).toList(),
+                        id,
+                        /* finished= */ false,
+                        changed,
+                        prerequisites,
+                        skippedJobs,
+                        currentSaved && known,
+                        /* running= */ false,
+                        origin,
+                        remembered,
+                        log)
+                .bounded();
+    }
 
-/// The state after a complete rollback: its target is the current release, and the later ones are gone.
-public StackReleases rolledBack(Release restored) {
-return new StackReleases(
-earlier.stream().takeWhile(each -> each.number() < restored.number()).toList(),
-deployment, /* finished= */ true, List.of(), restored.prerequisites(), restored.jobs(),
-/* currentSaved= */ false, /* running= */ false, origin, remembered,
-new ReleaseLog(log.last(), restored.number(), log.entries()));
-}
+    /// The state after a complete rollback: its target is the current release, and the later ones are gone.
+    public StackReleases rolledBack(Release restored) {
+        return new StackReleases(
+                earlier.stream().takeWhile(each -> each.number() < restored.number()).toList(),
+                deployment,
+                /* finished= */ true,
+                List.of(),
+                restored.prerequisites(),
+                restored.jobs(),
+                /* currentSaved= */ false,
+                /* running= */ false,
+                origin,
+                remembered,
+                new ReleaseLog(log.last(), restored.number(), log.entries()));
+    }
 
-/// Gives the next numbers to the releases that have none.
-///
-/// @param deployed whether the stack has services, which then are its current release
-public StackReleases numbered(boolean deployed) {
-long last = log.last();
-var all = new ArrayList<Release>();
-for (Release release : earlier) {
-all.add(release.number() == 0 ? release.withNumber(++last) : release);
-}
-long current = currentSaved ? all.getLast().number() : log.current();
-if (current == 0 && deployed) {
-current = ++last;
-}
-return with(all, new ReleaseLog(last, current, log.entries()));
-}
+    /// Gives the next numbers to the releases that have none.
+    ///
+    /// @param deployed whether the stack has services, which then are its current release
+    public StackReleases numbered(boolean deployed) {
+        long last = log.last();
+        var all = new ArrayList<Release>();
+        for (Release release : earlier) {
+            all.add(release.number() == 0 ? release.withNumber(++last) : release);
+        }
+        long current = currentSaved ? all.getLast().number() : log.current();
+        if (current == 0 && deployed) {
+            current = ++last;
+        }
+        return with(all, new ReleaseLog(last, current, log.entries()));
+    }
 
-/// Drops the entries that no release needs.
-public StackReleases withLog(ReleaseLog other) {
-return with(earlier, other.keeping(earlier.stream().map(Release::number).toList()));
-}
+    /// Drops the entries that no release needs.
+    public StackReleases withLog(ReleaseLog other) {
+        return with(earlier, other.keeping(earlier.stream().map(Release::number).toList()));
+    }
 
-private StackReleases with(List<Release> releases, ReleaseLog other) {
-return new StackReleases(releases, deployment, finished, changed, prerequisites, skippedJobs, currentSaved, running, origin, remembered, other);
-}
+    private StackReleases with(List<Release> releases, ReleaseLog other) {
+        return new StackReleases(
+                releases,
+                deployment,
+                finished,
+                changed,
+                prerequisites,
+                skippedJobs,
+                currentSaved,
+                running,
+                origin,
+                remembered,
+                other);
+    }
 
     public StackReleases withRemembered(List<ServiceSpec> specs) {
         return new StackReleases(
@@ -209,7 +258,9 @@ return new StackReleases(releases, deployment, finished, changed, prerequisites,
                 skippedJobs,
                 currentSaved,
                 running,
-                origin, specs, log);
+                origin,
+                specs,
+                log);
     }
 
     /// What remains when the releases are deleted to make room; empty if no service had a mount.
@@ -226,7 +277,9 @@ return new StackReleases(releases, deployment, finished, changed, prerequisites,
                                 List.of(),
                                 /* currentSaved= */ false,
                                 /* running= */ false,
-                                origin, remembered, new ReleaseLog(log.last(), 0, List.of())));
+                                origin,
+                                remembered,
+                                new ReleaseLog(log.last(), 0, List.of())));
     }
 
     /// Whether the latest deployment or rollback is still running, was killed, or has failed.

@@ -16,7 +16,8 @@ import org.junit.jupiter.api.Test;
 
 class ReturnPointTest {
     private final List<TypedResource<DataSnapshot>> snapshots = new ArrayList<>();
-    private ReleaseLog log = ReleaseLog.NONE.adding("d1", Revision.NONE, "ada", Instant.EPOCH).withFinished(true);
+    private ReleaseLog log =
+            ReleaseLog.NONE.adding("d1", Revision.NONE, "ada", Instant.EPOCH).withFinished(true);
 
     /// @param job empty if the deployment runs no migration
     /// @param volumes those of its snapshot; a name that ends with `!` has lost its copy
@@ -27,8 +28,24 @@ class ReturnPointTest {
             log = log.risking(id, List.of(job));
         }
         if (volumes.length > 0) {
-            var snapshot = new DataSnapshot("shop", log.last(), Instant.ofEpochSecond(log.last()), Duration.ZERO,
-                    Stream.of(volumes).map(name -> new DataSnapshot.Volume(name.replace("!", ""), new NodeId("n"), "node1", VolumeIdentity.create(), 1, id, name.endsWith("!"))).toList(), "");
+            var snapshot =
+                    new DataSnapshot(
+                            "shop",
+                            log.last(),
+                            Instant.ofEpochSecond(log.last()),
+                            Duration.ZERO,
+                            Stream.of(volumes)
+                                    .map(name ->
+                                            new DataSnapshot.Volume(
+                                                    name.replace("!", ""),
+                                                    new NodeId("n"),
+                                                    "node1",
+                                                    VolumeIdentity.create(),
+                                                    1,
+                                                    id,
+                                                    name.endsWith("!")))
+                                    .toList(),
+                            "");
             snapshots.add(new TypedResource<>(id, Meta.NEW, snapshot, ""));
         }
     }
@@ -42,8 +59,10 @@ class ReturnPointTest {
     }
 
     private List<String> parts(long release) {
-        return ReturnPoint.find(log, release, snapshots).stream().flatMap(point -> point.parts().stream())
-                .map(part -> part.volume().name() + "@" + part.snapshot()).toList();
+        return ReturnPoint.find(log, release, snapshots).stream()
+                .flatMap(point -> point.parts().stream())
+                .map(part -> part.volume().name() + "@" + part.snapshot())
+                .toList();
     }
 
     @Test
@@ -53,7 +72,9 @@ class ReturnPointTest {
         deploy(true, "migrate", "db", "files");
 
         assertThat(parts(1)).containsExactly("db@d3", "files@d4");
-        assertThat(point(1).describeLoss()).isEqualTo("the writes to db since 1970-01-01T00:00:03Z, and to files since 1970-01-01T00:00:04Z");
+        assertThat(point(1).describeLoss())
+                .isEqualTo(
+                        "the writes to db since 1970-01-01T00:00:03Z, and to files since 1970-01-01T00:00:04Z");
         assertThat(parts(4)).isEmpty();
     }
 

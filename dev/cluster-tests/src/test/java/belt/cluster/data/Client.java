@@ -30,7 +30,7 @@ final class Client implements Runnable {
     private volatile boolean checkRequested;
     private volatile String lastError = "";
     private volatile String newerCode = "";
-private int lastRow;
+    private int lastRow;
 
     Client(String workload, Shell shell) {
         this.workload = workload;
@@ -50,11 +50,11 @@ private int lastRow;
     }
 
     /// @param variable marks the containers that must not see the data after its next return; empty for none
-void forbidOnReturnedData(String variable) {
-newerCode = variable;
-}
+    void forbidOnReturnedData(String variable) {
+        newerCode = variable;
+    }
 
-/// Asks for one more commit and a check of all rows.
+    /// Asks for one more commit and a check of all rows.
     void requestCheck() {
         checkRequested = true;
     }
@@ -126,9 +126,13 @@ newerCode = variable;
     private void commitRows(Writer out, BufferedReader in)
             throws IOException, InterruptedException {
         int restores = ledger.restores();
-checkRows(out, in);
-Checks.require(ledger.restores() == restores || newerCode.isEmpty() || !container().hasVariable(newerCode), "the newer code runs on the returned data");
-while (true) {
+        checkRows(out, in);
+        Checks.require(
+                ledger.restores() == restores
+                        || newerCode.isEmpty()
+                        || !container().hasVariable(newerCode),
+                "the newer code runs on the returned data");
+        while (true) {
             boolean check = checkRequested;
             String row = Integer.toString(++lastRow);
             String reply =

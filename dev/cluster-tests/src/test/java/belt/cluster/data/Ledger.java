@@ -1,17 +1,17 @@
 package belt.cluster.data;
 
-import org.jspecify.annotations.Nullable;
 import java.util.BitSet;
+import org.jspecify.annotations.Nullable;
 
 /// The rows that one workload must have. It lives in the test's memory, out of the cluster's reach. Guarded by its monitor.
 public final class Ledger {
     private final BitSet required = new BitSet();
     private BitSet backedUp = new BitSet();
-    
-/// The rows that must survive the permitted rollback; null if the permission is for a restore.
-private @Nullable BitSet beforeSnapshot;
 
-private boolean restoring;
+    /// The rows that must survive the permitted rollback; null if the permission is for a restore.
+    private @Nullable BitSet beforeSnapshot;
+
+    private boolean restoring;
     private int restores;
 
     public synchronized void acknowledge(int row) {
@@ -30,16 +30,16 @@ private boolean restoring;
     /// Permits the data to go back to the last backup once, or withdraws that permission.
     public synchronized void permitRestore(boolean permitted) {
         restoring = permitted;
-beforeSnapshot = null;
-}
+        beforeSnapshot = null;
+    }
 
-/// Permits the data to go back to a snapshot once.
-///
-/// @param rows those that were acknowledged before its deployment began
-synchronized void permitRollback(BitSet rows) {
-restoring = true;
-beforeSnapshot = rows;
-}
+    /// Permits the data to go back to a snapshot once.
+    ///
+    /// @param rows those that were acknowledged before its deployment began
+    synchronized void permitRollback(BitSet rows) {
+        restoring = true;
+        beforeSnapshot = rows;
+    }
 
     /// How often the data went back to a backup or snapshot.
     synchronized int restores() {

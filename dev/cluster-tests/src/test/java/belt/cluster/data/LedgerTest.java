@@ -22,15 +22,15 @@ class LedgerTest {
     }
 
     @Test
-void aRollbackExcusesOnlyRowsAfterItsDeploymentBegan() {
-IntStream.of(1, 2, 3).forEach(ledger::acknowledge);
-ledger.backedUp(rows(1));
-ledger.permitRollback(rows(1, 2));
-assertThat(ledger.reconcile(rows(1))).isEqualTo(rows(2));
-}
+    void aRollbackExcusesOnlyRowsAfterItsDeploymentBegan() {
+        IntStream.of(1, 2, 3).forEach(ledger::acknowledge);
+        ledger.backedUp(rows(1));
+        ledger.permitRollback(rows(1, 2));
+        assertThat(ledger.reconcile(rows(1))).isEqualTo(rows(2));
+    }
 
-@Test
-void aRestoreExcusesOnlyRowsAfterTheBackupAndOnlyOnce() {
+    @Test
+    void aRestoreExcusesOnlyRowsAfterTheBackupAndOnlyOnce() {
         IntStream.of(1, 2, 3).forEach(ledger::acknowledge);
         ledger.backedUp(rows(1, 2));
         ledger.permitRestore(true);

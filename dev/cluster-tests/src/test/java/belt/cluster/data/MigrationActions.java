@@ -9,7 +9,8 @@ import java.util.stream.Stream;
 
 /// Prepares the deployment of a migration, whose snapshot has all volumes of the stack, and its rollback with data.
 final class MigrationActions {
-    private static final String DEPLOY = "belt stack deploy --prune -c compose.yaml -c \"$RESOURCES/migration.yaml\" app";
+    private static final String DEPLOY =
+            "belt stack deploy --prune -c compose.yaml -c \"$RESOURCES/migration.yaml\" app";
     private static final Pattern PREVIOUS = Pattern.compile("(?m)^(\\d+) earlier (.*)$");
 
     private final Cluster cluster;
@@ -22,7 +23,10 @@ final class MigrationActions {
         this.cluster = cluster;
         this.actions = actions;
         shell = cluster.shell;
-        clients = Stream.of(DataSet.DATABASE, DataSet.FILES).flatMap(data -> cluster.workloads.clients(data).stream()).toList();
+        clients =
+                Stream.of(DataSet.DATABASE, DataSet.FILES)
+                        .flatMap(data -> cluster.workloads.clients(data).stream())
+                        .toList();
     }
 
     private String variable() {
@@ -60,17 +64,23 @@ final class MigrationActions {
             client.forbidOnReturnedData(variable());
         });
         return new Action(
-                "belt stack rollback -y --accept-risk data-loss --with-data --to " + requirePreviousWithData() + " app",
+                "belt stack rollback -y --accept-risk data-loss --with-data --to "
+                        + requirePreviousWithData()
+                        + " app",
                 // The leader may still be running an attempt whose command was killed.
                 () -> shell.await(shell.start("belt op attach deployment/app")),
                 () -> {
                     awaitCode(false);
-                    restores.forEach((client, before) -> Checks.require(client.ledger.restores() > before, "the rollback did not return the data of " + client.workload));
+                    restores.forEach((client, before) ->
+                            Checks.require(
+                                    client.ledger.restores() > before,
+                                    "the rollback did not return the data of " + client.workload));
                 },
-                () -> clients.forEach(client -> {
-                    client.ledger.permitRestore(false);
-                    client.forbidOnReturnedData("");
-                }));
+                () ->
+                        clients.forEach(client -> {
+                            client.ledger.permitRestore(false);
+                            client.forbidOnReturnedData("");
+                        }));
     }
 
     private void awaitCode(boolean migrated) throws Exception {
@@ -83,8 +93,13 @@ final class MigrationActions {
 
     /// @return the number of the previous release
     private String requirePreviousWithData() throws Exception {
-        Matcher release = PREVIOUS.matcher(shell.run("belt stack rollback --list --format '{{.Release}} {{.Status}} {{.Data}}' app"));
-        Checks.require(release.find() && release.group(2).startsWith("from "), "the previous release has no snapshot");
+        Matcher release =
+                PREVIOUS.matcher(
+                        shell.run(
+                                "belt stack rollback --list --format '{{.Release}} {{.Status}} {{.Data}}' app"));
+        Checks.require(
+                release.find() && release.group(2).startsWith("from "),
+                "the previous release has no snapshot");
         return release.group(1);
     }
 }

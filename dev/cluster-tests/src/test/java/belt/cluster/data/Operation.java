@@ -15,10 +15,10 @@ enum Operation {
     MOVE(4),
     BACKUP(3),
     RESTORE(2),
-/// A deployment that takes a snapshot.
-MIGRATE(1),
-/// The rollback of such a deployment with its data.
-ROLLBACK_DATA(2),
+    /// A deployment that takes a snapshot.
+    MIGRATE(1),
+    /// The rollback of such a deployment with its data.
+    ROLLBACK_DATA(2),
     REPLACE(0),
     UPGRADE(0),
     UPGRADE_REBOOT(0),

@@ -37,7 +37,7 @@ final class StepRunner {
     private final NodeActions nodeActions;
     private final ProjectActions project;
     private final MigrationActions migrations;
-private final FaultInjector injector;
+    private final FaultInjector injector;
 
     /// How long each command last took without a fault. Faults are spread over this time.
     private final Map<Operation, Duration> durations = new EnumMap<>(Operation.class);
@@ -49,7 +49,7 @@ private final FaultInjector injector;
         nodeActions = new NodeActions(cluster, actions);
         project = new ProjectActions(cluster, actions);
         migrations = new MigrationActions(cluster, actions);
-injector = new FaultInjector(cluster);
+        injector = new FaultInjector(cluster);
     }
 
     void adoptProject() throws Exception {
@@ -165,8 +165,8 @@ injector = new FaultInjector(cluster);
                             : actions.backup(data);
             case RESTORE -> actions.restore(data, subject.target(), step.operations().size() == 1);
             case MIGRATE -> migrations.migrate(step.isUndisturbed());
-case ROLLBACK_DATA -> migrations.rollBack();
-case REPLACE -> nodeActions.replace(data);
+            case ROLLBACK_DATA -> migrations.rollBack();
+            case REPLACE -> nodeActions.replace(data);
             case UPGRADE -> nodeActions.upgrade(subject.source());
             case CLUSTER_RESTORE -> nodeActions.restoreCluster(data, false);
             case OUTDATED_CLUSTER_RESTORE -> nodeActions.restoreCluster(data, true);

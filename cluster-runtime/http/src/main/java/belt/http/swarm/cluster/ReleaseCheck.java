@@ -32,10 +32,14 @@ public final class ReleaseCheck {
                         .isPresent()) {
             throw outdatedClient();
         }
-        if (!store.read(view -> view.find(StackReleases.KIND, resource.name())).orElse(StackReleases.NONE).log().entries().containsAll(releases.log().entries())) {
-throw new ApiError(403, "only the leader records who has deployed a release");
-}
-check(store, role, resource.name(), releases);
+        if (!store.read(view -> view.find(StackReleases.KIND, resource.name()))
+                .orElse(StackReleases.NONE)
+                .log()
+                .entries()
+                .containsAll(releases.log().entries())) {
+            throw new ApiError(403, "only the leader records who has deployed a release");
+        }
+        check(store, role, resource.name(), releases);
     }
 
     static ApiError outdatedClient() {

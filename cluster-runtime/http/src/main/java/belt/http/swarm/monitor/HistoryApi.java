@@ -88,10 +88,10 @@ public final class HistoryApi {
         Optional.ofNullable(change.deployment())
                 .ifPresent(deployment -> {
                     o.text("Deployment", deployment.text());
-if (!deployment.revision().commit().isEmpty()) {
-o.text("Commit", deployment.revision().commit());
-o.text("Tree", Words.lower(deployment.revision().tree()));
-}
+                    if (!deployment.revision().commit().isEmpty()) {
+                        o.text("Commit", deployment.revision().commit());
+                        o.text("Tree", Words.lower(deployment.revision().tree()));
+                    }
                     if (unfinished.contains(deployment.id())) {
                         o.flag("Unfinished", true);
                     }

@@ -123,12 +123,19 @@ record StepAdmission(Exchange exchange, Store store, String stack) {
                                             file.name(),
                                             file.labels()));
             case ReserveClaim claim -> ClaimsApi.requireName(claim.volume());
-            case DeploymentStep.TakeSnapshot(var volumes) -> volumes.forEach(ClaimsApi::requireName);
+            case DeploymentStep.TakeSnapshot(var volumes) ->
+                    volumes.forEach(ClaimsApi::requireName);
             case DeploymentStep.PlaceClaim(var volume) -> ClaimsApi.requireName(volume);
             case DeploymentStep.ReturnData _ ->
-store.read(view -> view.services().stream().map(Service::spec).filter(spec -> spec.project().equals(stack) && spec.backup().isEmpty()).toList())
-.forEach(services()::checkRole);
-case StoreReleases(var releases) -> {
+                    store.read(view ->
+                                    view.services().stream()
+                                            .map(Service::spec)
+                                            .filter(spec ->
+                                                    spec.project().equals(stack)
+                                                            && spec.backup().isEmpty())
+                                            .toList())
+                            .forEach(services()::checkRole);
+            case StoreReleases(var releases) -> {
                 if (releases != null) {
                     ReleaseCheck.check(store, role(), stack, releases);
                 }

@@ -147,16 +147,16 @@ public sealed interface DeploymentStep {
     /// Replaces the tasks of a service if one of them may have an earlier value of these stored secrets.
     record RenewSecrets(ServiceId id, List<String> names) implements DeploymentStep {}
 
-/// Has the nodes of claimed volumes make retained copies of them. Has no effect if the deployment has a snapshot.
-record TakeSnapshot(List<String> volumes) implements DeploymentStep {}
+    /// Has the nodes of claimed volumes make retained copies of them. Has no effect if the deployment has a snapshot.
+    record TakeSnapshot(List<String> volumes) implements DeploymentStep {}
 
-/// Stops the stack's services, and returns volumes to their snapshots. The replaced data is retained, and the services stay stopped.
-///
-/// @param release the target of the rollback
-/// @param first see {@link belt.model.state.ReturnPoint#first}
-/// @param parts empty if an earlier attempt has returned all volumes
-record ReturnData(long release, long first, List<Part> parts) implements DeploymentStep {
-/// @param snapshot the name of a {@link belt.model.state.DataSnapshot}
-public record Part(String snapshot, String volume) {}
-}
+    /// Stops the stack's services, and returns volumes to their snapshots. The replaced data is retained, and the services stay stopped.
+    ///
+    /// @param release the target of the rollback
+    /// @param first see {@link belt.model.state.ReturnPoint#first}
+    /// @param parts empty if an earlier attempt has returned all volumes
+    record ReturnData(long release, long first, List<Part> parts) implements DeploymentStep {
+        /// @param snapshot the name of a {@link belt.model.state.DataSnapshot}
+        public record Part(String snapshot, String volume) {}
+    }
 }

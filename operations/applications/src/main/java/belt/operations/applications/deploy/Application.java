@@ -1,11 +1,10 @@
 package belt.operations.applications.deploy;
 
-import belt.operations.applications.stack.GitCheckout;
-import belt.model.Revision;
 import belt.client.ClusterClient;
 import belt.client.ServiceSummary;
 import belt.core.BeltException;
 import belt.model.Dialect;
+import belt.model.Revision;
 import belt.model.state.StackReleases;
 import belt.operations.applications.adoption.Adoption;
 import belt.operations.applications.adoption.ExistingProject;
@@ -17,6 +16,7 @@ import belt.operations.applications.compose.ServiceGraph;
 import belt.operations.applications.project.ProjectPlan;
 import belt.operations.applications.relocation.PlannedNode;
 import belt.operations.applications.stack.EnvironmentLabel;
+import belt.operations.applications.stack.GitCheckout;
 import belt.operations.applications.stack.Leftovers;
 import belt.operations.applications.stack.LiveStack;
 import belt.operations.applications.stack.ProjectContext;
@@ -117,14 +117,17 @@ public final class Application {
                                         environment
                                                 .variable(ProjectReader.NAME_VARIABLE)
                                                 .isPresent(),
-                                        ProjectFileSources.paths(compose, name), Revision.NONE),
+                                        ProjectFileSources.paths(compose, name),
+                                        Revision.NONE),
                                 compose.inactiveServices().stream()
                                         .map(key -> compose.serviceName(name, key))
                                         .collect(Collectors.toSet()),
                                 compose.blanks(),
                                 compose.servicesWithEnvFile().stream()
                                         .map(key -> compose.serviceName(name, key))
-                                        .toList(), new GitCheckout(compose.directory(), environment.home()))), Restarts.ALWAYS,
+                                        .toList(),
+                                new GitCheckout(compose.directory(), environment.home()))),
+                Restarts.ALWAYS,
                 selected);
     }
 

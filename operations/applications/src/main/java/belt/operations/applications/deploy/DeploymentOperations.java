@@ -1,14 +1,13 @@
 package belt.operations.applications.deploy;
 
-import belt.operations.applications.stack.plan.ReleaseAdvice;
-import belt.model.deploy.DeploymentKind;
-import belt.model.deploy.Report;
 import belt.client.ClientProblem;
 import belt.core.BeltException;
 import belt.core.CoreProblem;
 import belt.model.TypedResource;
+import belt.model.deploy.DeploymentKind;
 import belt.model.deploy.DeploymentState;
 import belt.model.deploy.Failure;
+import belt.model.deploy.Report;
 import belt.model.preview.ConfirmedDeployment;
 import belt.model.state.OpenAdoption;
 import belt.model.state.OperationRecord;
@@ -19,6 +18,7 @@ import belt.operations.access.api.Polling;
 import belt.operations.applications.service.Convergence;
 import belt.operations.applications.service.DeploymentProblem;
 import belt.operations.applications.service.LeaderReports;
+import belt.operations.applications.stack.plan.ReleaseAdvice;
 import belt.operations.workspace.invocation.Reporter;
 import java.util.Comparator;
 import java.util.List;
@@ -112,22 +112,30 @@ public record DeploymentOperations(
         TypedResource<DeploymentState> stored = require(id);
         out.say(stored.value().header().command() + ", by " + stored.value().header().who());
         LeaderReports reports = convergence.reports().get();
-        Report report = reports.follow((client, each) -> client.follow(stored.name(), false, each), _ -> false, progress);
-DeploymentState.Header header = stored.value().header();
-requireSuccess(reports, report, header.kind(), header.stack(), stored.name());
-}
+        Report report =
+                reports.follow(
+                        (client, each) -> client.follow(stored.name(), false, each),
+                        _ -> false,
+                        progress);
+        DeploymentState.Header header = stored.value().header();
+        requireSuccess(reports, report, header.kind(), header.stack(), stored.name());
+    }
 
-/// Adds the way back to the failure of a deployment that has a snapshot.
-void requireSuccess(LeaderReports reports, Report report, DeploymentKind kind, String stack, String id) throws InterruptedException {
-try {
-reports.requireSuccess(report);
-} catch (BeltException e) {
-if (kind == DeploymentKind.DEPLOYMENT && report.hasEnded() && e.code() != DeploymentProblem.OUTDATED) {
-ReleaseAdvice.addTo(e, apis.recentManager(), stack, id);
-}
-throw e;
-}
-}
+    /// Adds the way back to the failure of a deployment that has a snapshot.
+    void requireSuccess(
+            LeaderReports reports, Report report, DeploymentKind kind, String stack, String id)
+            throws InterruptedException {
+        try {
+            reports.requireSuccess(report);
+        } catch (BeltException e) {
+            if (kind == DeploymentKind.DEPLOYMENT
+                    && report.hasEnded()
+                    && e.code() != DeploymentProblem.OUTDATED) {
+                ReleaseAdvice.addTo(e, apis.recentManager(), stack, id);
+            }
+            throw e;
+        }
+    }
 
     @Override
     public String effectOfCancel(String id) throws InterruptedException {

@@ -1,8 +1,8 @@
 package belt.operations.applications.deploy;
 
-import belt.model.deploy.DeploymentKind;
 import belt.core.BeltException;
 import belt.core.CoreProblem;
+import belt.model.deploy.DeploymentKind;
 import belt.model.deploy.DeploymentState;
 import belt.model.deploy.Expectation;
 import belt.model.deploy.Failure;
@@ -35,8 +35,8 @@ public final class Submission {
 
     Submission(DeploymentRequest request, DeploymentOperations leader) {
         this.id = request.id();
-this.stack = request.stack();
-this.kind = request.kind();
+        this.stack = request.stack();
+        this.kind = request.kind();
         this.verification = request.verification();
         this.reports = leader.convergence().reports().get();
         this.leader = leader;

@@ -48,10 +48,15 @@ public final class GitCheckout {
     public void start() {
         if (directory != null && !started) {
             started = true;
-            findRoot().ifPresent(root -> {
-                found = new Revision(findCommit(root).orElse(""), Revision.Tree.UNCHECKED);
-                reader = Thread.ofPlatform().daemon().name("git-status").start(() -> askGit(root));
-            });
+            findRoot()
+                    .ifPresent(root -> {
+                        found = new Revision(findCommit(root).orElse(""), Revision.Tree.UNCHECKED);
+                        reader =
+                                Thread.ofPlatform()
+                                        .daemon()
+                                        .name("git-status")
+                                        .start(() -> askGit(root));
+                    });
         }
     }
 

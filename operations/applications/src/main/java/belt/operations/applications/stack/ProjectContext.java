@@ -1,8 +1,8 @@
 package belt.operations.applications.stack;
 
-import java.nio.file.Path;
 import belt.model.preview.Blank;
 import belt.model.state.StackReleases;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 
@@ -15,7 +15,13 @@ public record ProjectContext(
         StackReleases.Origin origin,
         Set<String> inactive,
         List<Blank> blanks,
-        List<String> fromEnvFiles, GitCheckout checkout) {
+        List<String> fromEnvFiles,
+        GitCheckout checkout) {
     public static final ProjectContext NONE =
-            new ProjectContext(StackReleases.Origin.UNKNOWN, Set.of(), List.of(), List.of(), new GitCheckout(null, Path.of("")));
+            new ProjectContext(
+                    StackReleases.Origin.UNKNOWN,
+                    Set.of(),
+                    List.of(),
+                    List.of(),
+                    new GitCheckout(null, Path.of("")));
 }

@@ -15,8 +15,8 @@ public enum StackProblem implements ProblemCode {
             "stack.several-writers", "Keep one replica, or allow the replicas to share the volume"),
     NO_RELEASE("stack.no-earlier-release", "Deploy the earlier version from its files"),
     UNKNOWN_RELEASE("stack.no-such-release", "Run belt stack rollback --list to see the releases"),
-NO_SNAPSHOT("stack.no-snapshot", "Roll back without --with-data, and restore a backup"),
-CANNOT_RESTORE(
+    NO_SNAPSHOT("stack.no-snapshot", "Roll back without --with-data, and restore a backup"),
+    CANNOT_RESTORE(
             "stack.cannot-roll-back",
             "Fix the reported problem, or deploy the earlier version from its files"),
     NETWORK_DIFFERS(

@@ -1,9 +1,8 @@
 package belt.operations.applications.stack;
 
-import belt.core.testkit.Needs;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
+import belt.core.testkit.Needs;
 import belt.model.Revision;
 import belt.model.Revision.Tree;
 import java.io.IOException;
@@ -20,11 +19,15 @@ class GitCheckoutTest {
     @TempDir private Path home;
 
     private String sh(String script) throws Exception {
-        var shell = new ProcessBuilder("sh", "-ec", script).directory(home.toFile()).redirectErrorStream(true);
+        var shell =
+                new ProcessBuilder("sh", "-ec", script)
+                        .directory(home.toFile())
+                        .redirectErrorStream(true);
         shell.environment().keySet().removeIf(name -> name.startsWith("GIT_"));
         shell.environment().put("HOME", home.toString());
         Process process = shell.start();
-        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
+        String output =
+                new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
         assertThat(process.waitFor()).as(output).isZero();
         return output;
     }
@@ -35,20 +38,27 @@ class GitCheckoutTest {
 
     private void assertAt(String directory, String commit, Tree tree) throws InterruptedException {
         assertThat(read(directory, "git")).isEqualTo(new Revision(commit, tree));
-        assertThat(read(directory, home.resolve("no-git").toString())).isEqualTo(new Revision(commit, Tree.UNCHECKED));
+        assertThat(read(directory, home.resolve("no-git").toString()))
+                .isEqualTo(new Revision(commit, Tree.UNCHECKED));
     }
 
     @Test
     void readsBranchesWorktreesAndDetachedCheckoutsWithAndWithoutGit() throws Exception {
         Needs.program("git", "git");
-        sh("git init -q shop; mkdir shop/deploy; echo 1 >shop/deploy/file; echo .env >shop/.gitignore");
+        sh(
+                "git init -q shop; mkdir shop/deploy; echo 1 >shop/deploy/file; echo .env >shop/.gitignore");
         assertThat(read("shop", "git")).isEqualTo(Revision.NONE);
 
-        String commit = "git -c user.name=a -c user.email=a@example.test commit -q --allow-empty -m x; git rev-parse HEAD";
+        String commit =
+                "git -c user.name=a -c user.email=a@example.test commit -q --allow-empty -m x; git rev-parse HEAD";
         String first = sh("cd shop; touch .env; git add .; " + commit);
         assertAt("shop/deploy", first, Tree.CLEAN);
 
-        String second = sh("git -C shop worktree add -q ../next; cd next; " + commit + "; git pack-refs --all; touch new");
+        String second =
+                sh(
+                        "git -C shop worktree add -q ../next; cd next; "
+                                + commit
+                                + "; git pack-refs --all; touch new");
         assertAt("next", second, Tree.DIRTY);
 
         sh("cd shop; git checkout -q --detach next; echo 2 >deploy/file");
@@ -56,7 +66,8 @@ class GitCheckoutTest {
     }
 
     private void writeRepository(Path root) throws IOException {
-        Files.writeString(Files.createDirectories(root.resolve(".git")).resolve("HEAD"), COMMIT + "\n");
+        Files.writeString(
+                Files.createDirectories(root.resolve(".git")).resolve("HEAD"), COMMIT + "\n");
     }
 
     @Test

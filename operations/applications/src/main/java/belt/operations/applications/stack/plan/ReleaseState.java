@@ -1,6 +1,5 @@
 package belt.operations.applications.stack.plan;
 
-import belt.model.Revision;
 import belt.client.ClusterClient;
 import belt.client.NetworkSummary;
 import belt.client.ServiceSummary;
@@ -8,6 +7,7 @@ import belt.client.TaskSamples;
 import belt.model.Dialect;
 import belt.model.NetworkAttachmentConfig;
 import belt.model.NetworkSpec;
+import belt.model.Revision;
 import belt.model.ServiceSpec;
 import belt.model.TypedResource;
 import belt.model.deploy.request.DeploymentRequest;
@@ -95,7 +95,17 @@ public record ReleaseState(StackReleases stored, Release current, DeploymentRequ
                         .map(ServiceSummary::name)
                         .toList();
         StackReleases numbered = stored.numbered(!own.services().isEmpty());
-return new ReleaseState( numbered, new Release(services, jobs, networks, stored.prerequisites(), "", failed, stopped, numbered.log().current()),
+        return new ReleaseState(
+                numbered,
+                new Release(
+                        services,
+                        jobs,
+                        networks,
+                        stored.prerequisites(),
+                        "",
+                        failed,
+                        stopped,
+                        numbered.log().current()),
                 basis);
     }
 
@@ -126,7 +136,9 @@ return new ReleaseState( numbered, new Release(services, jobs, networks, stored.
                                 .flatMap(step -> step.deployed().stream())
                                 .filter(spec ->
                                         !isOneOff(spec)
-                                                && (!has(spec) || moved.contains(spec.name()) || stored.log().isUndone(spec.name())))
+                                                && (!has(spec)
+                                                        || moved.contains(spec.name())
+                                                        || stored.log().isUndone(spec.name())))
                                 .map(ServiceSpec::name),
                         current.specs().map(ServiceSpec::name).filter(removed::contains))
                 .distinct()
@@ -163,8 +175,10 @@ return new ReleaseState( numbered, new Release(services, jobs, networks, stored.
                                 saved.failed().stream()
                                         .filter(name ->
                                                 StackSpec.find(current.specs(), name).isEmpty()))
-                        .toList(), List.of(), current.number());
-}
+                        .toList(),
+                List.of(),
+                current.number());
+    }
 
     /// The current release and the earlier ones, the most recent first.
     public List<Release> history() {
@@ -253,8 +267,11 @@ return new ReleaseState( numbered, new Release(services, jobs, networks, stored.
     /// What is stored when a deployment begins. The state after a failed deployment is saved only if there is no better one, and
     /// bringing removed services back unchanged continues the current release.
     public StackReleases begin(
-            List<String> changing, List<ServiceSpec> deployed, ReleaseStep.RecordRelease step, Revision revision) {
-Release latest = latest();
+            List<String> changing,
+            List<ServiceSpec> deployed,
+            ReleaseStep.RecordRelease step,
+            Revision revision) {
+        Release latest = latest();
         boolean resumes =
                 stored.currentSaved()
                         && dropped(step).isEmpty()
@@ -273,11 +290,12 @@ Release latest = latest();
             earlier.add(earlier.removeLast().withReplacedBy(step.id()));
         } else if (!latest.services().isEmpty()) {
             earlier.removeIf(each -> each.number() == latest.number());
-Release replaced = replacedBy(deployed, step);
-boolean reduced = latest.services().stream()
-                    .anyMatch(spec ->
-                            spec.backup().isEmpty() && !replaced.services().contains(spec));
-if (reduced) {
+            Release replaced = replacedBy(deployed, step);
+            boolean reduced =
+                    latest.services().stream()
+                            .anyMatch(spec ->
+                                    spec.backup().isEmpty() && !replaced.services().contains(spec));
+            if (reduced) {
                 // The project as it was before the removal is one release further back.
                 earlier.add(latest.withReplacedBy(stored.deployment()));
             }
@@ -286,15 +304,18 @@ if (reduced) {
             }
         }
         return new StackReleases(
-                earlier,
-                step.id(),
-                resumes && stored.finished(),
-                changing,
-                step.prerequisites(),
-                step.skippedJobs(),
-                resumes,
-                /* running= */ false,
-                step.project().origin().withRevision(revision), remembered(), stored.log()).numbered(false);
+                        earlier,
+                        step.id(),
+                        resumes && stored.finished(),
+                        changing,
+                        step.prerequisites(),
+                        step.skippedJobs(),
+                        resumes,
+                        /* running= */ false,
+                        step.project().origin().withRevision(revision),
+                        remembered(),
+                        stored.log())
+                .numbered(false);
     }
 
     /// The specs that tell which images the stack has used, the most recent first.

@@ -1,15 +1,14 @@
 package belt.operations.applications.stack.plan;
 
-import belt.model.setting.RunState;
-import java.time.temporal.ChronoUnit;
-import belt.model.state.ReturnPoint;
 import belt.client.ClusterClient;
 import belt.core.RandomId;
 import belt.model.Dialect;
 import belt.model.ServiceSpec;
 import belt.model.deploy.DeploymentKind;
 import belt.model.deploy.request.DeploymentStep;
+import belt.model.setting.RunState;
 import belt.model.state.Release;
+import belt.model.state.ReturnPoint;
 import belt.model.state.StackReleases;
 import belt.operations.access.api.SpecDiff;
 import belt.operations.applications.service.BackupSpecs;
@@ -19,6 +18,7 @@ import belt.operations.applications.stack.StackSpec;
 import belt.operations.applications.stack.image.TagRecorder;
 import belt.operations.workspace.plan.Phrase;
 import belt.operations.workspace.plan.PlannedChange;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -50,7 +50,9 @@ public sealed interface ReleaseStep extends StackStep {
                 run.storeReleases(
                         seen.begin(
                                 changed,
-                                plan.services().map(spec -> run.complete(spec, "")).toList(), this, project.checkout().read()));
+                                plan.services().map(spec -> run.complete(spec, "")).toList(),
+                                this,
+                                project.checkout().read()));
                 run.sendLast(new DeploymentStep.FinishRelease(id));
             } else if (!seen.stored().finished()
                     && plan.services().noneMatch(ReleaseState::isOneOff)) {
@@ -126,58 +128,76 @@ public sealed interface ReleaseStep extends StackStep {
         }
     }
 
-/// Makes a release the current one, once the following steps have succeeded. Until then it stays stored, so repeating a failed
-/// rollback completes it.
-record RestoreRelease(String id, String stack, ReleaseState seen, Release target) implements ReleaseStep {
-@Override
-public PlannedChange planned() {
-return PlannedChange.update("stack", stack,
-seen.stored().findPrevious().filter(target::equals).isPresent()
-? Phrase.note("roll back to the previous release")
-: Phrase.of("stack.restore-release", "roll back to release {0}", target.number()));
-}
+    /// Makes a release the current one, once the following steps have succeeded. Until then it stays stored, so repeating a failed
+    /// rollback completes it.
+    record RestoreRelease(String id, String stack, ReleaseState seen, Release target)
+            implements ReleaseStep {
+        @Override
+        public PlannedChange planned() {
+            return PlannedChange.update(
+                    "stack",
+                    stack,
+                    seen.stored().findPrevious().filter(target::equals).isPresent()
+                            ? Phrase.note("roll back to the previous release")
+                            : Phrase.of(
+                                    "stack.restore-release",
+                                    "roll back to release {0}",
+                                    target.number()));
+        }
 
-@Override
-public void execute(StackRun run) throws InterruptedException {
-StackReleases begun = seen.stored().rollingBack(id, target);
-run.beginAs(DeploymentKind.ROLLBACK, seen.basis(), List.of());
-run.send(new DeploymentStep.StoreReleases(begun));
-run.sendLast(new DeploymentStep.StoreReleases(begun.rolledBack(target).withRemembered(seen.remembered())));
-}
+        @Override
+        public void execute(StackRun run) throws InterruptedException {
+            StackReleases begun = seen.stored().rollingBack(id, target);
+            run.beginAs(DeploymentKind.ROLLBACK, seen.basis(), List.of());
+            run.send(new DeploymentStep.StoreReleases(begun));
+            run.sendLast(
+                    new DeploymentStep.StoreReleases(
+                            begun.rolledBack(target).withRemembered(seen.remembered())));
+        }
 
-@Override
-public String input() {
-return seen.stored().deployment();
-}
-}
+        @Override
+        public String input() {
+            return seen.stored().deployment();
+        }
+    }
 
-/// Stops the stack and returns its volumes to their snapshots. The plan has a {@link ShowVolume} for each.
-record ReturnData(DeploymentStep.ReturnData request) implements ReleaseStep, Bookkeeping {
-@Override
-public void execute(StackRun run) {
-run.send(request);
-}
-}
+    /// Stops the stack and returns its volumes to their snapshots. The plan has a {@link ShowVolume} for each.
+    record ReturnData(DeploymentStep.ReturnData request) implements ReleaseStep, Bookkeeping {
+        @Override
+        public void execute(StackRun run) {
+            run.send(request);
+        }
+    }
 
-record ShowVolume(ReturnPoint.Part part) implements ReleaseStep {
-@Override
-public PlannedChange planned() {
-return PlannedChange.update("volume", part.volume().name(),
-Phrase.of("volume.return", "return to the snapshot of {0} on {1}, and discard later writes",
-part.taken().truncatedTo(ChronoUnit.SECONDS).toString(), part.volume().hostname()))
-.binding(part.volume().copy());
-}
-}
+    record ShowVolume(ReturnPoint.Part part) implements ReleaseStep {
+        @Override
+        public PlannedChange planned() {
+            return PlannedChange.update(
+                            "volume",
+                            part.volume().name(),
+                            Phrase.of(
+                                    "volume.return",
+                                    "return to the snapshot of {0} on {1}, and discard later writes",
+                                    part.taken().truncatedTo(ChronoUnit.SECONDS).toString(),
+                                    part.volume().hostname()))
+                    .binding(part.volume().copy());
+        }
+    }
 
-/// Gives a stopped service its earlier spec before a later step starts it. If that start is rolled back automatically, the service is
-/// stopped again, instead of running the newer code on the returned data.
-record UpdateStopped(ServiceStep.UpdateService update) implements ReleaseStep, Bookkeeping {
-@Override
-public void execute(StackRun run) throws InterruptedException {
-new ServiceStep.UpdateService(update.id(), update.spec(), update.differences(),
-update.file().withRunState(RunState.INITIAL.stop(null)), update.ownership()).execute(run);
-}
-}
+    /// Gives a stopped service its earlier spec before a later step starts it. If that start is rolled back automatically, the service is
+    /// stopped again, instead of running the newer code on the returned data.
+    record UpdateStopped(ServiceStep.UpdateService update) implements ReleaseStep, Bookkeeping {
+        @Override
+        public void execute(StackRun run) throws InterruptedException {
+            new ServiceStep.UpdateService(
+                            update.id(),
+                            update.spec(),
+                            update.differences(),
+                            update.file().withRunState(RunState.INITIAL.stop(null)),
+                            update.ownership())
+                    .execute(run);
+        }
+    }
 
     /// Creates a service of a release. The plan shows all its settings, because the operator has no file that does.
     record RestoreService(ServiceStep.CreateService creation) implements ReleaseStep {

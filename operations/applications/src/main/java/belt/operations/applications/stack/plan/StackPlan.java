@@ -128,9 +128,9 @@ public record StackPlan(String stack, List<StackStep> steps) implements Plan<Sta
         }
         try {
             apis.recentManager().system().recordFailure(deployment);
-if (cause instanceof BeltException failure && !deployment.rollback()) {
-ReleaseAdvice.addTo(failure, apis.recentManager(), stack, deployment.id());
-}
+            if (cause instanceof BeltException failure && !deployment.rollback()) {
+                ReleaseAdvice.addTo(failure, apis.recentManager(), stack, deployment.id());
+            }
         } catch (BeltException e) {
             cause.addSuppressed(e);
         }

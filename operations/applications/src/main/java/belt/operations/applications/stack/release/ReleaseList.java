@@ -50,7 +50,8 @@ public record ReleaseList(String stack, ReleaseState state) {
             throw StackNames.unknown(manager, stack);
         }
         var list = new ReleaseList(stack, state);
-        return list.rows(manager.deployments().snapshots(stack), list.findRunning(manager).isPresent());
+        return list.rows(
+                manager.deployments().snapshots(stack), list.findRunning(manager).isPresent());
     }
 
     /// The stack's latest deployment or rollback, if it is still making changes.
@@ -162,13 +163,15 @@ public record ReleaseList(String stack, ReleaseState state) {
             throw listing(
                     new BeltException.Refused(
                                     StackProblem.NO_RELEASE,
-                                    "release %d of stack %s is not kept".formatted(numbers.getLast(), stack))
+                                    "release %d of stack %s is not kept"
+                                            .formatted(numbers.getLast(), stack))
                             .withDetail(
                                     "it has failed, was rolled back, or is too old; deploy it from its files"));
         }
         throw listing(
                 new BeltException.NotFound(
-                        StackProblem.UNKNOWN_RELEASE, "stack " + stack + " has no release " + name));
+                        StackProblem.UNKNOWN_RELEASE,
+                        "stack " + stack + " has no release " + name));
     }
 
     /// Adds the command that lists the releases.

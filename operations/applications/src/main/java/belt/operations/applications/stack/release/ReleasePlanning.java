@@ -1,12 +1,11 @@
 package belt.operations.applications.stack.release;
 
-import java.util.function.UnaryOperator;
-import belt.model.Revision;
 import belt.client.ClusterClient;
 import belt.client.ServiceSummary;
 import belt.client.SharedFile;
 import belt.client.TaskSamples;
 import belt.core.RandomId;
+import belt.model.Revision;
 import belt.model.ServiceSpec;
 import belt.model.state.Release;
 import belt.model.state.StackReleases;
@@ -26,6 +25,7 @@ import belt.operations.applications.stack.plan.StackStep;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /// Adapts the plan of a deployment to the stack's releases.
@@ -67,15 +67,22 @@ public record ReleasePlanning(
                     && ServiceOutcome.hasCompleted(tasks, current)) {
                 skipped.add(job);
                 kept.put(job.name(), current.spec());
-}
-}
-UnaryOperator<ServiceSpec> rerunIfUndone =
-spec -> live.service(spec.name())
-.filter(_ -> stack.isAwaitedJob(spec.name()) && state.stored().log().isUndone(spec.name()))
-.map(current -> spec.changeTask(task -> task.withForceUpdate(current.spec().task().forceUpdate() + 1)))
-.orElse(spec);
+            }
+        }
+        UnaryOperator<ServiceSpec> rerunIfUndone =
+                spec ->
+                        live.service(spec.name())
+                                .filter(_ ->
+                                        stack.isAwaitedJob(spec.name())
+                                                && state.stored().log().isUndone(spec.name()))
+                                .map(current ->
+                                        spec.changeTask(task ->
+                                                task.withForceUpdate(
+                                                        current.spec().task().forceUpdate() + 1)))
+                                .orElse(spec);
         return new ReleasePlanning(
-                stack.mapServices(spec -> kept.getOrDefault(spec.name(), rerunIfUndone.apply(spec))),
+                stack.mapServices(
+                        spec -> kept.getOrDefault(spec.name(), rerunIfUndone.apply(spec))),
                 state,
                 skipped,
                 project);
@@ -103,10 +110,10 @@ spec -> live.service(spec.name())
                         .count();
         if (!stack.isPartial()) {
             steps.add((int) preparations, step());
-if (plan.services().findAny().isPresent()) {
-project.checkout().start();
-}
-}
+            if (plan.services().findAny().isPresent()) {
+                project.checkout().start();
+            }
+        }
         steps.addAll((int) preparations, afterBuilds);
         return new StackPlan(plan.stack(), steps);
     }
@@ -123,7 +130,8 @@ project.checkout().start();
         StackReleases after =
                 changed.isEmpty()
                         ? state.stored()
-                        : state.begin(changed, plan.services().toList(), step(), Revision.NONE).bounded();
+                        : state.begin(changed, plan.services().toList(), step(), Revision.NONE)
+                                .bounded();
         List<ServiceSpec> needed =
                 Stream.concat(
                                 after.specs(),

@@ -1,10 +1,6 @@
 package belt.operations.applications.stack.release;
 
-import belt.operations.applications.stack.merge.Reconciler;
-import belt.model.deploy.request.DeploymentStep;
 import belt.client.ClaimSummary;
-import belt.model.state.DataSnapshot;
-import belt.model.state.ReturnPoint;
 import belt.client.ClusterClient;
 import belt.client.NetworkSummary;
 import belt.client.ServiceSummary;
@@ -17,8 +13,11 @@ import belt.model.NetworkSpec;
 import belt.model.ProjectMount;
 import belt.model.ServiceSpec;
 import belt.model.ServiceVolumes;
+import belt.model.deploy.request.DeploymentStep;
 import belt.model.preview.Preview;
+import belt.model.state.DataSnapshot;
 import belt.model.state.Release;
+import belt.model.state.ReturnPoint;
 import belt.model.state.StackReleases;
 import belt.operations.applications.bind.BindProblem;
 import belt.operations.applications.service.BackupSpecs;
@@ -31,6 +30,7 @@ import belt.operations.applications.stack.StackProblem;
 import belt.operations.applications.stack.StackSource;
 import belt.operations.applications.stack.StackSpec;
 import belt.operations.applications.stack.claim.ClaimPlan;
+import belt.operations.applications.stack.merge.Reconciler;
 import belt.operations.applications.stack.plan.FileVersions;
 import belt.operations.applications.stack.plan.ImageStep;
 import belt.operations.applications.stack.plan.ImageSteps;
@@ -55,17 +55,17 @@ import java.util.stream.Stream;
 /// Plans the return of a stack to an earlier release. The plan runs no job, and leaves claims and backups as they are.
 public final class RollbackPlanner {
     /// @param restored the objects that the plan restores
-public record Rollback(StackSpec restored, StackPlan plan, RollbackTarget target) {
-/// The id of the deployment that it reverts.
-public String deployment() {
-return target.release().replacedBy();
-}
+    public record Rollback(StackSpec restored, StackPlan plan, RollbackTarget target) {
+        /// The id of the deployment that it reverts.
+        public String deployment() {
+            return target.release().replacedBy();
+        }
 
-/// The services that did not keep running in the restored release either.
-public List<String> failed() {
-return target.release().failed();
-}
-}
+        /// The services that did not keep running in the restored release either.
+        public List<String> failed() {
+            return target.release().failed();
+        }
+    }
 
     private final ClusterClient manager;
     private final String stack;
@@ -79,27 +79,32 @@ return target.release().failed();
 
     /// @throws BeltException.Refused if there is no earlier release, or it cannot be restored
     public static Rollback plan(ClusterClient manager, String stack) {
-return plan(manager, stack, RollbackTarget.Choice.PREVIOUS).orElseThrow();
-}
+        return plan(manager, stack, RollbackTarget.Choice.PREVIOUS).orElseThrow();
+    }
 
-/// @return empty if the stack is already as chosen
-public static Optional<Rollback> plan(ClusterClient manager, String stack, RollbackTarget.Choice choice) {
-var planner = new RollbackPlanner(manager, stack, LiveStack.of(manager));
-ReleaseState state = ReleaseState.read(manager, stack, planner.live);
-return RollbackTarget.find(manager, new ReleaseList(stack, state), choice, () -> planner.noRelease(state))
-.map(target -> planner.plan(state, target));
-}
+    /// @return empty if the stack is already as chosen
+    public static Optional<Rollback> plan(
+            ClusterClient manager, String stack, RollbackTarget.Choice choice) {
+        var planner = new RollbackPlanner(manager, stack, LiveStack.of(manager));
+        ReleaseState state = ReleaseState.read(manager, stack, planner.live);
+        return RollbackTarget.find(
+                        manager,
+                        new ReleaseList(stack, state),
+                        choice,
+                        () -> planner.noRelease(state))
+                .map(target -> planner.plan(state, target));
+    }
 
-private Rollback plan(ReleaseState state, RollbackTarget target) {
-Release release = target.release();
-StackSpec restored = replacingFilesOfJobs(restored(release, state.stored()));
-StackSpec wanted = target.withData() ? restored.mapServices(this::restarted) : restored;
-var steps = new ArrayList<StackStep>();
-steps.add(ImageSteps.inspectionOfRelease(wanted, live));
-steps.add(new ReleaseStep.RestoreRelease(RandomId.next(), stack, state, release));
-if (target.withData()) {
-steps.addAll(dataSteps(target));
-}
+    private Rollback plan(ReleaseState state, RollbackTarget target) {
+        Release release = target.release();
+        StackSpec restored = replacingFilesOfJobs(restored(release, state.stored()));
+        StackSpec wanted = target.withData() ? restored.mapServices(this::restarted) : restored;
+        var steps = new ArrayList<StackStep>();
+        steps.add(ImageSteps.inspectionOfRelease(wanted, live));
+        steps.add(new ReleaseStep.RestoreRelease(RandomId.next(), stack, state, release));
+        if (target.withData()) {
+            steps.addAll(dataSteps(target));
+        }
         steps.add(
                 new ImageStep.RestoreTags(
                         release.specs()
@@ -138,43 +143,60 @@ steps.addAll(dataSteps(target));
                         Leftovers.PRUNE)
                 .steps()
                 .forEach(step -> {
-if (target.withData() && step instanceof ServiceStep.UpdateService update && !update.differences().equals(List.of(Reconciler.START))) {
-steps.add(new ReleaseStep.UpdateStopped(update));
-}
-steps.add(step instanceof ServiceStep.CreateService creation ? new ReleaseStep.RestoreService(creation) : step);
-});
+                    if (target.withData()
+                            && step instanceof ServiceStep.UpdateService update
+                            && !update.differences().equals(List.of(Reconciler.START))) {
+                        steps.add(new ReleaseStep.UpdateStopped(update));
+                    }
+                    steps.add(
+                            step instanceof ServiceStep.CreateService creation
+                                    ? new ReleaseStep.RestoreService(creation)
+                                    : step);
+                });
 
         var plan = new StackPlan(stack, steps);
         requireImages(plan);
 
         return new Rollback(wanted, plan, target);
-}
+    }
 
-/// The leader stops every service before it replaces data, so the plan starts the unchanged ones too.
-private ServiceSpec restarted(ServiceSpec spec) {
-return live.service(spec.name())
-.filter(_ -> !spec.stopped() && spec.backup().isEmpty())
-.map(current -> spec.withRunState(current.spec().runState().restart(null)))
-.orElse(spec);
-}
+    /// The leader stops every service before it replaces data, so the plan starts the unchanged ones too.
+    private ServiceSpec restarted(ServiceSpec spec) {
+        return live.service(spec.name())
+                .filter(_ -> !spec.stopped() && spec.backup().isEmpty())
+                .map(current -> spec.withRunState(current.spec().runState().restart(null)))
+                .orElse(spec);
+    }
 
-private List<StackStep> dataSteps(RollbackTarget target) {
-List<ReturnPoint.Part> parts = target.data().map(ReturnPoint::parts).orElse(List.of());
-List<ClaimSummary> claims = manager.volumes().claims();
-var steps = new ArrayList<StackStep>();
-for (ReturnPoint.Part part : parts) {
-DataSnapshot.Volume volume = part.volume();
-if (claims.stream().noneMatch(claim -> claim.volume().equals(volume.name()) && claim.nodeId().equals(volume.node().value()))) {
-throw cannotRestore("the snapshot of volume %s is on %s, where the volume is no longer claimed".formatted(volume.name(), volume.hostname()))
-.withRemedy("belt volume move " + volume.name() + " " + volume.hostname());
-}
-steps.add(new ReleaseStep.ShowVolume(part));
-}
-steps.add(new ReleaseStep.ReturnData(new DeploymentStep.ReturnData(
-target.release().number(), target.data().map(ReturnPoint::first).orElse(0L),
-parts.stream().map(part -> new DeploymentStep.ReturnData.Part(part.snapshot(), part.volume().name())).toList())));
-return steps;
-}
+    private List<StackStep> dataSteps(RollbackTarget target) {
+        List<ReturnPoint.Part> parts = target.data().map(ReturnPoint::parts).orElse(List.of());
+        List<ClaimSummary> claims = manager.volumes().claims();
+        var steps = new ArrayList<StackStep>();
+        for (ReturnPoint.Part part : parts) {
+            DataSnapshot.Volume volume = part.volume();
+            if (claims.stream()
+                    .noneMatch(claim ->
+                            claim.volume().equals(volume.name())
+                                    && claim.nodeId().equals(volume.node().value()))) {
+                throw cannotRestore(
+                                "the snapshot of volume %s is on %s, where the volume is no longer claimed"
+                                        .formatted(volume.name(), volume.hostname()))
+                        .withRemedy("belt volume move " + volume.name() + " " + volume.hostname());
+            }
+            steps.add(new ReleaseStep.ShowVolume(part));
+        }
+        steps.add(
+                new ReleaseStep.ReturnData(
+                        new DeploymentStep.ReturnData(
+                                target.release().number(),
+                                target.data().map(ReturnPoint::first).orElse(0L),
+                                parts.stream()
+                                        .map(part ->
+                                                new DeploymentStep.ReturnData.Part(
+                                                        part.snapshot(), part.volume().name()))
+                                        .toList())));
+        return steps;
+    }
 
     /// @throws BeltException.Refused if a rollback would take services away from their data
     public static void requireSameData(String stack, List<Preview.Reassignment> reassignments) {
@@ -288,7 +310,8 @@ return steps;
         }
         services.values().forEach(this::requireOwnBinds);
         // After compose down, the backups return with the services.
-        (release.number() == stored.log().current() ? release.specs() : stored.savedSpecs()).filter(spec ->
+        (release.number() == stored.log().current() ? release.specs() : stored.savedSpecs())
+                .filter(spec ->
                         spec.schedule().isPresent()
                                 && BackupSpecs.findVolume(spec).isPresent()
                                 && live.service(spec.name()).isEmpty())

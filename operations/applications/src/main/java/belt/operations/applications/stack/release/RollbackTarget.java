@@ -39,7 +39,10 @@ public record RollbackTarget(
     /// @param noRelease thrown if there is no previous release
     /// @return empty if the stack is already as chosen
     static Optional<RollbackTarget> find(
-            ClusterClient manager, ReleaseList list, Choice choice, Supplier<BeltException> noRelease) {
+            ClusterClient manager,
+            ReleaseList list,
+            Choice choice,
+            Supplier<BeltException> noRelease) {
         StackReleases stored = list.state().stored();
         Supplier<Release> previous = () -> stored.findPrevious().orElseThrow(noRelease);
         if (!choice.withData()) {
@@ -67,16 +70,21 @@ public record RollbackTarget(
             return isDeployed(stored, release)
                     ? Optional.empty()
                     : Optional.of(
-                            new RollbackTarget(release, log.find(number), true, Optional.empty(), List.of()));
+                            new RollbackTarget(
+                                    release, log.find(number), true, Optional.empty(), List.of()));
         }
         ReturnPoint point =
-                ReturnPoint.find(log, number, snapshots).orElseThrow(() -> noSnapshot(list, number));
+                ReturnPoint.find(log, number, snapshots)
+                        .orElseThrow(() -> noSnapshot(list, number));
         return Optional.of(
-                new RollbackTarget(release, log.find(number), true, Optional.of(point), point.remaining()));
+                new RollbackTarget(
+                        release, log.find(number), true, Optional.of(point), point.remaining()));
     }
 
     private static boolean isDeployed(StackReleases stored, Release release) {
-        return release.number() == stored.log().current() && stored.finished() && !stored.currentSaved();
+        return release.number() == stored.log().current()
+                && stored.finished()
+                && !stored.currentSaved();
     }
 
     private static RollbackTarget ofCode(ClusterClient manager, ReleaseList list, Release release) {
@@ -94,7 +102,10 @@ public record RollbackTarget(
                 log.find(release.number()),
                 false,
                 since.stream().anyMatch(entry -> entry.data().endangered())
-                        ? ReturnPoint.find(log, release.number(), manager.deployments().snapshots(list.stack()))
+                        ? ReturnPoint.find(
+                                log,
+                                release.number(),
+                                manager.deployments().snapshots(list.stack()))
                         : Optional.empty(),
                 migrations);
     }
@@ -120,7 +131,9 @@ public record RollbackTarget(
                             DeploymentProblem.CONCURRENT,
                             "stack " + list.stack() + " is already being rolled back")
                     .withRemedy(
-                            "belt op attach " + DeploymentState.operation(list.state().stored().deployment()));
+                            "belt op attach "
+                                    + DeploymentState.operation(
+                                            list.state().stored().deployment()));
         }
     }
 
