@@ -131,7 +131,9 @@ record Releases(View view, String stack) {
                         !deployment.isEmpty()
                                 && stored.deployment().equals(deployment)
                                 && stored.finished() != finished)
-                .map(stored -> replace(Optional.of(stored.withFinished(finished))))
+                .map(stored ->
+                        stored.withFinished(finished).withLog(stored.log().withFinished(finished)))
+                .map(changed -> replace(Optional.of(changed)))
                 .orElse(List.of());
     }
 

@@ -24,7 +24,6 @@ import belt.model.backup.VolumeHandover;
 import belt.model.backup.VolumeHandover.Cause;
 import belt.model.backup.VolumeHandover.Part;
 import belt.model.backup.VolumeHandover.State;
-import belt.model.backup.VolumeSnapshot;
 import belt.store.Action;
 import belt.store.ChangeAuthor;
 import belt.store.View;

@@ -94,7 +94,7 @@ public record ReleaseLog(long last, long current, List<Entry> entries) {
         return new ReleaseLog(last + 1, last + 1, plus(entries, List.of(entry)));
     }
 
-    ReleaseLog withFinished(boolean succeeded) {
+    public ReleaseLog withFinished(boolean succeeded) {
         return change(
                 entry -> entry.number() == current, entry -> entry.with(succeeded, entry.data()));
     }

@@ -158,7 +158,7 @@ public record StackReleases(
                 /* running= */ false,
                 origin,
                 remembered,
-                log.withFinished(succeeded));
+                log);
     }
 
     public StackReleases withCurrentSaved(Release current) {

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /// background. For one thread.
 public final class GitCheckout {
     /// How long a deployment waits for Git.
-    private static final Duration PATIENCE = Duration.ofSeconds(1);
+    private static final Duration GIT_TIMEOUT = Duration.ofSeconds(1);
 
     private static final String COMMIT_LINE = "# branch.oid ";
     private static final String REFERENCE = "ref: ";
@@ -62,7 +62,7 @@ public final class GitCheckout {
 
     public Revision read() throws InterruptedException {
         start();
-        if (reader != null && !reader.join(PATIENCE)) {
+        if (reader != null && !reader.join(GIT_TIMEOUT)) {
             Optional.ofNullable(process).ifPresent(Process::destroy);
         }
         return found;
