@@ -7,11 +7,13 @@ import belt.cli.command.Spec;
 import belt.cli.output.Result;
 import belt.client.ClusterClient;
 import belt.model.deploy.Expectation;
+import belt.model.state.ReleaseLog;
 import belt.operations.applications.deploy.DeploymentWait;
 import belt.operations.applications.stack.image.ImageLogins;
 import belt.operations.applications.stack.plan.StackPlan;
 import belt.operations.applications.stack.release.RollbackChecks;
 import belt.operations.applications.stack.release.RollbackPlanner;
+import belt.operations.applications.stack.release.RollbackTarget;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -51,24 +53,6 @@ public final class RollbackRun {
                                     Expectation.of(failed, Expectation.Goal.UP, true).stream())
                             .toList());
         }
-        long number = rollback.target().release().number();
-        rollback.target()
-                .entry()
-                .ifPresent(entry ->
-                        call.out()
-                                .say(
-                                        "restoring release %d%s, which %s deployed %s ago"
-                                                .formatted(
-                                                        number,
-                                                        entry.revision().commit().isEmpty()
-                                                                ? ""
-                                                                : " ("
-                                                                        + entry.revision().text()
-                                                                        + ")",
-                                                        entry.who(),
-                                                        ReleaseTable.age(
-                                                                entry.at(),
-                                                                call.io().clock().instant()))));
         var data = new RollbackData(call, stack, rollback.target());
         return deployment.run(
                 execution ->
@@ -76,6 +60,7 @@ public final class RollbackRun {
                                 .guarded(() ->
                                         RollbackChecks.checkImages(
                                                 manager, plan, call.risks()::accept))
+                                .guarded(() -> nameRelease(call, rollback.target()))
                                 .guarded(data::confirm)
                                 .asking("Roll back stack " + stack + "?"),
                 () -> {
@@ -92,5 +77,21 @@ public final class RollbackRun {
                     call.out().next("belt stack services " + stack);
                     return Exit.DONE;
                 });
+    }
+
+    private static void nameRelease(Call call, RollbackTarget target) {
+        ReleaseLog.Entry entry = target.entry().orElse(null);
+        if (entry != null) {
+            String commit = entry.revision().text();
+            call.out()
+                    .say(
+                            "this restores release %d%s, which %s deployed %s ago"
+                                    .formatted(
+                                            entry.number(),
+                                            commit.isEmpty() ? "" : " (" + commit + ")",
+                                            entry.who(),
+                                            ReleaseTable.age(
+                                                    entry.at(), call.io().clock().instant())));
+        }
     }
 }
