@@ -131,7 +131,8 @@ final class TreeCopy {
         Files.walkFileTree(
                 copy,
                 new SimpleFileVisitor<>() {
-                    /// The outermost directory that the source no longer has. A link may be in its place, and must not be followed.
+                    // The outermost directory that the source no longer has. A link may be in its
+                    // place, and must not be followed.
                     private @Nullable Path gone;
 
                     @Override
