@@ -6,6 +6,7 @@ import belt.model.Deployment;
 import belt.model.Edit;
 import belt.model.FileKind;
 import belt.model.NodeId;
+import belt.model.Revision;
 import belt.model.ServiceId;
 import belt.model.ServiceSpec;
 import belt.spec.json.EchoMarkers;
@@ -167,6 +168,17 @@ public record HistoryEntry(
         return isCreation() || isFailure() || accessEvent().isPresent()
                 ? "create"
                 : isRemoval() ? "remove" : "update";
+    }
+
+    /// That of the release which its deployment has deployed or restored.
+    public Revision revision() {
+        return new Revision(
+                document.text("Commit"),
+                switch (document.text("Tree")) {
+                    case "clean" -> Revision.Tree.CLEAN;
+                    case "dirty" -> Revision.Tree.DIRTY;
+                    default -> Revision.Tree.UNCHECKED;
+                });
     }
 
     /// The deployment or rollback that this change is part of.

@@ -100,10 +100,21 @@ final class HistoryLs implements Command {
                                 + " partly "
                                 + (deployment.rollback() ? "rolled back" : "deployed")
                         : outcome(deployment, failed))
+                + commit(group)
                 + (names.isEmpty() ? "" : ": ")
                 + names.entrySet().stream()
                         .map(kind -> Words.count(kind.getValue().size(), kind.getKey()))
                         .collect(Collectors.joining(", "));
+    }
+
+    /// A failure that the client has reported names no commit.
+    private static String commit(ChangeGroup group) {
+        return group.changes().stream()
+                .map(each -> each.revision().text())
+                .filter(text -> !text.isEmpty())
+                .findFirst()
+                .map(text -> " (" + text + ")")
+                .orElse("");
     }
 
     private static String outcome(Deployment deployment, boolean failed) {
@@ -163,6 +174,10 @@ final class HistoryLs implements Command {
                                                 each.rollback(),
                                                 "unfinished",
                                                 entry.isUnfinished()))));
+        if (!entry.revision().commit().isEmpty()) {
+            data.put("commit", entry.revision().commit());
+            data.put("tree", Words.lower(entry.revision().tree()));
+        }
         data.putAll(entry.specsAsData());
         return data;
     }

@@ -113,7 +113,8 @@ public final class DeploymentOps {
                         attributed,
                         request.steps().size(),
                         part + 1,
-                        incarnation(view));
+                        incarnation(view),
+                        new Releases(view, request.stack()).revisionOf(request));
         return List.of(
                 slice,
                 ResourceChange.put(

@@ -99,6 +99,12 @@ record Steps(
     }
 
     boolean execute(DeploymentStep step) throws InterruptedException {
+        List<Action> risk = read(view -> new DataRisks(view, request).before(step));
+        if (!risk.isEmpty()) {
+            writer.store(writer.state(), risk);
+            return true;
+        }
+
         Proposer log = writer.advancing();
         switch (step) {
             case CreateService(var spec) -> objects.create(log, spec);
@@ -164,6 +170,9 @@ record Steps(
                             objects.findUnlistedClaim(volume),
                             claim -> objects.claims(log).remove(volume, claim.meta().version()));
             case ReassignClaims reassignment -> reassign(reassignment);
+            case DeploymentStep.ReturnData data -> {
+                return new DataReturn(objects, writer, data, patience).proceed();
+            }
             case StoreReleases(var releases) -> storeReleases(releases);
             case FinishRelease(var deployment) -> {
                 List<Action> actions =
@@ -347,7 +356,13 @@ record Steps(
     }
 
     /// Without room, keeping the older releases would make a rollback skip one.
-    private void storeReleases(@Nullable StackReleases next) {
+    private void storeReleases(@Nullable StackReleases sent) {
+        StackReleases next =
+                sent == null
+                        ? null
+                        : read(view ->
+                                new Releases(view, request.stack())
+                                        .logged(sent, request.id(), writer.state().header()));
         boolean fits =
                 next == null || read(view -> new Releases(view, request.stack()).hasRoomFor(next));
         DeploymentState state = writer.state().advanced();
@@ -411,6 +426,15 @@ record Steps(
         }
         if (state.next() == 0 || state.next() >= request.steps().size()) {
             return Optional.empty();
+        }
+        for (DeploymentStep step : request.steps().subList(0, state.next() + 1)) {
+            if (step instanceof DeploymentStep.ReturnData data) {
+                Optional<Boolean> settled =
+                        new DataReturn(objects, writer, data, patience).undo(failure);
+                if (settled.isPresent()) {
+                    return settled;
+                }
+            }
         }
         DeploymentStep current = request.steps().get(state.next());
         if (current instanceof ReplaceNetwork step

@@ -63,7 +63,7 @@ public record JobRun(long completed, long wanted, List<Task> open, boolean faile
                                         : !task.state().terminal() && !troubled);
     }
 
-    boolean isComplete() {
+    public boolean isComplete() {
         return completed == wanted;
     }
 

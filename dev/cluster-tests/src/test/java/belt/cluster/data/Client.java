@@ -29,6 +29,7 @@ final class Client implements Runnable {
     private volatile @Nullable Container container;
     private volatile boolean checkRequested;
     private volatile String lastError = "";
+    private volatile String newerCode = "";
     private int lastRow;
 
     Client(String workload, Shell shell) {
@@ -46,6 +47,11 @@ final class Client implements Runnable {
             throw new IOException("no container of " + workload + " is running");
         }
         return current;
+    }
+
+    /// @param variable marks the containers that must not see the data after its next return; empty for none
+    void forbidOnReturnedData(String variable) {
+        newerCode = variable;
     }
 
     /// Asks for one more commit and a check of all rows.
@@ -119,7 +125,13 @@ final class Client implements Runnable {
 
     private void commitRows(Writer out, BufferedReader in)
             throws IOException, InterruptedException {
+        int restores = ledger.restores();
         checkRows(out, in);
+        Checks.require(
+                ledger.restores() == restores
+                        || newerCode.isEmpty()
+                        || !container().hasVariable(newerCode),
+                "the newer code runs on the returned data");
         while (true) {
             boolean check = checkRequested;
             String row = Integer.toString(++lastRow);

@@ -7,6 +7,7 @@ import belt.client.TaskSamples;
 import belt.model.Dialect;
 import belt.model.NetworkAttachmentConfig;
 import belt.model.NetworkSpec;
+import belt.model.Revision;
 import belt.model.ServiceSpec;
 import belt.model.TypedResource;
 import belt.model.deploy.request.DeploymentRequest;
@@ -93,9 +94,18 @@ public record ReleaseState(StackReleases stored, Release current, DeploymentRequ
                         .filter(each -> each.spec().stopped())
                         .map(ServiceSummary::name)
                         .toList();
+        StackReleases numbered = stored.numbered(!own.services().isEmpty());
         return new ReleaseState(
-                stored,
-                new Release(services, jobs, networks, stored.prerequisites(), "", failed, stopped),
+                numbered,
+                new Release(
+                        services,
+                        jobs,
+                        networks,
+                        stored.prerequisites(),
+                        "",
+                        failed,
+                        stopped,
+                        numbered.log().current()),
                 basis);
     }
 
@@ -116,7 +126,7 @@ public record ReleaseState(StackReleases stored, Release current, DeploymentRequ
                 .isPresent();
     }
 
-    /// The services that a plan creates, changes or removes. A restart is not a change.
+    /// The services that a plan creates, changes or removes. A restart is not a change, except that of a migration that was undone.
     public List<String> changedBy(StackPlan plan) {
         Set<String> removed = plan.removed();
         List<String> moved =
@@ -126,7 +136,9 @@ public record ReleaseState(StackReleases stored, Release current, DeploymentRequ
                                 .flatMap(step -> step.deployed().stream())
                                 .filter(spec ->
                                         !isOneOff(spec)
-                                                && (!has(spec) || moved.contains(spec.name())))
+                                                && (!has(spec)
+                                                        || moved.contains(spec.name())
+                                                        || stored.log().isUndone(spec.name())))
                                 .map(ServiceSpec::name),
                         current.specs().map(ServiceSpec::name).filter(removed::contains))
                 .distinct()
@@ -164,7 +176,8 @@ public record ReleaseState(StackReleases stored, Release current, DeploymentRequ
                                         .filter(name ->
                                                 StackSpec.find(current.specs(), name).isEmpty()))
                         .toList(),
-                List.of());
+                List.of(),
+                current.number());
     }
 
     /// The current release and the earlier ones, the most recent first.
@@ -254,7 +267,10 @@ public record ReleaseState(StackReleases stored, Release current, DeploymentRequ
     /// What is stored when a deployment begins. The state after a failed deployment is saved only if there is no better one, and
     /// bringing removed services back unchanged continues the current release.
     public StackReleases begin(
-            List<String> changing, List<ServiceSpec> deployed, ReleaseStep.RecordRelease step) {
+            List<String> changing,
+            List<ServiceSpec> deployed,
+            ReleaseStep.RecordRelease step,
+            Revision revision) {
         Release latest = latest();
         boolean resumes =
                 stored.currentSaved()
@@ -273,28 +289,33 @@ public record ReleaseState(StackReleases stored, Release current, DeploymentRequ
         } else if (!stored.finished() && !earlier.isEmpty()) {
             earlier.add(earlier.removeLast().withReplacedBy(step.id()));
         } else if (!latest.services().isEmpty()) {
+            earlier.removeIf(each -> each.number() == latest.number());
             Release replaced = replacedBy(deployed, step);
-            if (latest.services().stream()
-                    .anyMatch(spec ->
-                            spec.backup().isEmpty() && !replaced.services().contains(spec))) {
+            boolean reduced =
+                    latest.services().stream()
+                            .anyMatch(spec ->
+                                    spec.backup().isEmpty() && !replaced.services().contains(spec));
+            if (reduced) {
                 // The project as it was before the removal is one release further back.
                 earlier.add(latest.withReplacedBy(stored.deployment()));
             }
             if (!replaced.services().isEmpty()) {
-                earlier.add(replaced);
+                earlier.add(reduced ? replaced.withNumber(0) : replaced);
             }
         }
         return new StackReleases(
-                earlier,
-                step.id(),
-                resumes && stored.finished(),
-                changing,
-                step.prerequisites(),
-                step.skippedJobs(),
-                resumes,
-                /* running= */ false,
-                step.project().origin(),
-                remembered());
+                        earlier,
+                        step.id(),
+                        resumes && stored.finished(),
+                        changing,
+                        step.prerequisites(),
+                        step.skippedJobs(),
+                        resumes,
+                        /* running= */ false,
+                        step.project().origin().withRevision(revision),
+                        remembered(),
+                        stored.log())
+                .numbered(false);
     }
 
     /// The specs that tell which images the stack has used, the most recent first.
