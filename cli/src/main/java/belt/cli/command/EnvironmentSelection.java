@@ -236,7 +236,12 @@ public final class EnvironmentSelection {
         String name = call.spec().name();
         Stream<String> words = call.arguments().stream();
         return switch (name) {
-            case "service create" -> Stream.empty();
+            case "service create", "volume snapshots" -> Stream.empty();
+            // With --to, the volume is only read.
+            case "volume restore" ->
+                    ProjectSelection.findValue(call, "--to")
+                            .map(to -> Stream.of(to.split(",")).filter(_ -> !to.contains("/")))
+                            .orElse(words);
             // A machine may have the name of a project.
             case "exec" -> words.limit(1).filter(word -> word.contains("_"));
             case "op cancel" -> words.map(word -> word.substring(word.indexOf('/') + 1));

@@ -1,11 +1,13 @@
 package belt.client;
 
+import belt.core.BeltException;
 import belt.core.json.JsonObject;
 import belt.model.CopyMetadata;
 import belt.model.InactiveCopy;
 import belt.model.NodeVolumes;
 import belt.model.StagedCopy;
 import belt.model.VolumeIdentity;
+import java.io.InputStream;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -59,6 +61,15 @@ public final class DiskClient {
 
     public void removeCopy(String volume, String id) {
         post(volume, "remove-copy", JsonObject.empty().put(id, "ID"));
+    }
+
+    /// Opens the tar archive of a task that exports snapshots, which is possible once; empty until the task has downloaded them.
+    public Optional<InputStream> takeExport(String task) {
+        try {
+            return Optional.of(api.stream("/belt/v1/snapshot-exports/" + ApiRequests.word(task)));
+        } catch (BeltException.NotFound _) {
+            return Optional.empty();
+        }
     }
 
     private static JsonObject body(@Nullable VolumeIdentity identity) {

@@ -2,6 +2,7 @@ package belt.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import belt.core.codec.RecordCodec;
 import belt.http.relay.Engine;
 import belt.http.relay.LeaderForwarder;
 import belt.http.server.ApiServer;
@@ -14,9 +15,16 @@ import belt.http.testkit.FakeLogs;
 import belt.http.testkit.ScriptedEngine;
 import belt.http.testkit.StoredCluster;
 import belt.http.testkit.TlsCaller;
+import belt.model.NodeId;
 import belt.model.ServiceSpec;
+import belt.model.backup.BackupScope;
+import belt.model.backup.HandoverRequest;
+import belt.model.backup.RepositoryRequest;
+import belt.model.backup.VolumeHandover;
+import belt.model.backup.VolumeSnapshot;
 import belt.model.group.GroupLabels;
 import belt.model.route.ProxyLabels;
+import belt.model.setting.BackupSettings;
 import belt.pki.CertificateRole;
 import belt.pki.ClusterCa;
 import belt.pki.Credentials;
@@ -39,7 +47,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
 import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.AfterEach;
@@ -296,5 +306,60 @@ class RightsTest {
                 .filteredOn(route -> route.pattern().startsWith("/belt/v1/diagnosis/"))
                 .isNotEmpty()
                 .allMatch(route -> route.needed() == Permission.ADMIN);
+    }
+
+    @Test
+    void onlyAdminsReadTheSnapshotsOfANodesPaths() throws Exception {
+        String path = "shop_bind-host-etc";
+        var snapshot =
+                new VolumeSnapshot(
+                        "4bba301e",
+                        Instant.EPOCH,
+                        path,
+                        BackupScope.UNKNOWN,
+                        "",
+                        "",
+                        path,
+                        VolumeSnapshot.Pass.FINAL,
+                        1,
+                        1,
+                        true,
+                        false,
+                        null);
+        var export =
+                new RepositoryRequest(
+                        new BackupSettings(path, "/backups", 0, "", "", YEAR, YEAR, YEAR),
+                        RepositoryRequest.Operation.EXPORT,
+                        List.of(),
+                        "",
+                        List.of(snapshot));
+        var part = new VolumeHandover.Part("copy", null, snapshot, null, "job", "");
+        var handover =
+                new HandoverRequest("handover1", new NodeId("n1"), List.of(part), Map.of(), false);
+        try (TlsCaller deployer = connect(operator(OperatorRole.DEPLOY))) {
+            for (TlsCaller.Answer answer :
+                    List.of(
+                            deployer.ask(
+                                    "PUT",
+                                    "/belt/v1/resources/repository-request/job?version=0",
+                                    "Content-Type: application/json\r\n",
+                                    payload(
+                                            RecordCodec.of(RepositoryRequest.class)
+                                                    .encode(export))),
+                            deployer.ask(
+                                    "POST",
+                                    "/belt/v1/handovers",
+                                    "Content-Type: application/json\r\n",
+                                    payload(
+                                            RecordCodec.of(HandoverRequest.class)
+                                                    .encode(handover))))) {
+                assertThat(answer.status()).as(answer.body()).isEqualTo(403);
+                assertThat(answer.body()).contains("needs the role admin");
+            }
+        }
+    }
+
+    private static String payload(byte[] bytes) {
+        return "{\"Payload\":\"" + Base64.getEncoder().encodeToString(bytes) + "\"}";
     }
 }

@@ -9,6 +9,7 @@ public enum AccessEvent {
     OPERATOR_RENEWED("operator-renewal"),
     OPERATOR_REVOKED("operator-revocation"),
     BACKUP("backup"),
+    VOLUME_DOWNLOAD("volume-download"),
     KEY_LOAN("key-loan"),
     KEY_ROTATION("key-rotation");
 
@@ -18,7 +19,7 @@ public enum AccessEvent {
         this.kind = kind;
     }
 
-    /// @param operator the operator who gains or loses access, or the rotated key
+    /// @param operator the operator who gains or loses access, the rotated key, or the downloaded volumes
     public Edit edit(String operator) {
         return new Edit.OfLarge(kind, operator);
     }
@@ -34,6 +35,7 @@ public enum AccessEvent {
             case OPERATOR_REVOKED -> "operator " + operator + " revoked";
             case KEY_ROTATION -> "keys rotated: " + operator;
             case BACKUP -> "cluster backup downloaded";
+            case VOLUME_DOWNLOAD -> "snapshot of " + operator + " requested for download";
             case KEY_LOAN -> "cluster keys lent to " + operator;
         };
     }

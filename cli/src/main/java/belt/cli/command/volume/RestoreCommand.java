@@ -7,6 +7,7 @@ import belt.cli.command.Opt;
 import belt.cli.command.Spec;
 import belt.cli.command.node.NodeNames;
 import belt.cli.output.Result;
+import belt.cli.problem.CliProblem;
 import belt.client.ClusterClient;
 import belt.client.NodeSummary;
 import belt.core.BeltException;
@@ -16,6 +17,7 @@ import belt.operations.data.volume.BackupHealth;
 import belt.operations.data.volume.BackupJob;
 import belt.operations.data.volume.ClaimedVolume;
 import belt.operations.data.volume.SnapshotChoice;
+import belt.operations.data.volume.SnapshotSource;
 import belt.operations.data.volume.VolumeMove;
 import belt.operations.data.volume.VolumeProblem;
 import belt.operations.data.volume.VolumeRestore;
@@ -37,24 +39,32 @@ final class RestoreCommand implements Command {
                     .orElse(SnapshotChoice.LATEST)
                     .help(
                             "ID of the snapshot to restore, or latest; add IDs for the task's other volumes after commas");
+    private final Opt<String> to =
+            Opt.of("--to", "TARGET", text -> text)
+                    .help("restore to another volume, or to a local directory such as ./dir");
     private final Opt<Boolean> allowEmpty =
             Opt.flag("--allow-empty")
                     .help("continue if another volume on the lost node has no snapshot");
     private final Opt<Boolean> allowInconsistent =
             Opt.flag("--allow-inconsistent")
-                    .help("restore a snapshot that is incomplete or was taken without a pause");
+                    .help(
+                            "restore a snapshot that is incomplete or was taken without a pause; with --to, also only some of the volumes captured together");
 
     @Override
     public Spec spec() {
         return Spec.of(Spec.Group.SERVICES, "volume restore", "Restore a volume from a backup")
                 .arguments("VOLUME [NODE]")
-                .options(snapshot, allowEmpty, allowInconsistent)
+                .options(snapshot, to, allowEmpty, allowInconsistent)
                 .example(
                         "belt volume restore shop_data node3",
                         "restore on node3 after losing the original node")
                 .example(
                         "belt volume restore --snapshot 4bba301e shop_data",
                         "restore in place, using an ID from belt volume snapshots shop_data")
+                .example(
+                        "belt volume restore shop_data,shop_wal --to staging_data,staging_wal",
+                        "fill another project's volumes")
+                .example("belt volume restore shop_data --to ./data", "download the files")
                 .note(
                         "Volumes that were backed up together are restored together. Their tasks keep running"
                                 + " until the download finishes. Overwriting existing data requires --accept-risk data-loss.");
@@ -70,6 +80,23 @@ final class RestoreCommand implements Command {
 
     @Override
     public int run(Call call) throws InterruptedException {
+        Optional<String> target = call.find(to);
+        if (target.isEmpty()) {
+            return restoreInPlace(call);
+        }
+        if (call.has(allowEmpty) || call.get(snapshot).contains(",")) {
+            throw new BeltException.InvalidInput(
+                    CliProblem.BAD_ARGUMENTS,
+                    "--to restores the volumes of one snapshot, and takes neither several IDs nor --allow-empty");
+        }
+        return new RestoreElsewhere(
+                        call,
+                        new SnapshotSource.Request(
+                                call.get(snapshot), call.has(allowInconsistent), target.get()))
+                .run();
+    }
+
+    private int restoreInPlace(Call call) throws InterruptedException {
         ClusterClient manager = call.apis().manager().client();
         BackupJob job = BackupJob.require(manager, call.argument(0));
         NodeSummary node =

@@ -34,6 +34,9 @@ record BackupTask(BackupHost host, TaskWork work) {
     private static final Duration SERVICE_TIMEOUT = Duration.ofMinutes(10);
     private static final Duration IDENTITY_TIMEOUT = Duration.ofSeconds(20);
 
+    /// Ends an export whose command was killed, so that its files do not stay on the node.
+    private static final Duration PICKUP_TIMEOUT = Duration.ofMinutes(5);
+
     void run() throws IOException, InterruptedException {
         Optional<RepositoryRequest> request =
                 RepositoryRequest.isJob(work.spec())
@@ -94,6 +97,14 @@ record BackupTask(BackupHost host, TaskWork work) {
             }
             case FETCH -> fetch(restic, request.get().fetches());
             case NEW_REPOSITORY -> new RepositoryOpener(restic).open(plan, true);
+            case EXPORT -> {
+                Path files =
+                        new SnapshotExport(restic, host.workloads(work.id(), programs))
+                                .download(request.get().exports());
+                host.volumes()
+                        .exports()
+                        .offer(work.id(), files, PICKUP_TIMEOUT, programs.deadline());
+            }
         }
     }
 
@@ -194,12 +205,20 @@ record BackupTask(BackupHost host, TaskWork work) {
             throws IOException, InterruptedException {
         for (RepositoryRequest.Fetch fetch : fetches) {
             String volume = fetch.volume();
-            log("fetching snapshot " + fetch.snapshot().shortId() + " of " + fetch.snapshot().volume());
+            log(
+                    "fetching snapshot "
+                            + fetch.snapshot().shortId()
+                            + " of "
+                            + fetch.snapshot().volume());
             StagedCopy copy =
                     host.volumes().staging().stage(volume, fetch.identity(), fetch.labels());
             try {
                 new SnapshotDownload(restic)
-                        .into(fetch.snapshot(), volume, Path.of(copy.directory()), copy.freeBytes());
+                        .into(
+                                fetch.snapshot(),
+                                volume,
+                                Path.of(copy.directory()),
+                                copy.freeBytes());
             } catch (IOException | InterruptedException e) {
                 host.volumes().staging().discard(volume, fetch.identity());
                 throw e;

@@ -60,7 +60,8 @@ record SnapshotDownload(Restic restic) {
             Programs.Result result = restic.run(restic.programs().scratch(), arguments);
             if (Files.notExists(directory)) {
                 throw new BackupFailure(
-                        "the staged copy of " + volume
+                        "the staged copy of "
+                                + volume
                                 + " was removed, or another move or restore replaced it");
             }
             if (result.succeeded()

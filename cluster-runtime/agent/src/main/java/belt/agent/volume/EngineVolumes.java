@@ -44,6 +44,7 @@ public final class EngineVolumes implements LocalVolumes {
     private final VolumeStaging staging;
     private final CopyExpiry expiry;
     private final SlowOrders slowOrders = new SlowOrders();
+    private final OfferedTrees exports = new OfferedTrees();
     private volatile @Nullable ClaimedPaths paths;
 
     /// The {@link NodeVolumes#paths} of the latest listing.
@@ -62,6 +63,10 @@ public final class EngineVolumes implements LocalVolumes {
 
     public VolumeStaging staging() {
         return staging;
+    }
+
+    public OfferedTrees exports() {
+        return exports;
     }
 
     CopyExpiry expiry() {

@@ -17,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
@@ -147,5 +148,26 @@ class BackupRunIT {
                 .containsExactly(dumped, stopped)
                 .extracting(VolumeSnapshot::hookSkipped)
                 .containsExactly(false, true);
+    }
+
+    @Test
+    void anExportHasThePlainFilesOfEachVolume() throws Exception {
+        var job = new DirectoryJob(directory, directory + "/repository", Map.of());
+        String config = "shop_bind-data-config";
+        job.volumes.put(EMPTY_BIND, VolumeIdentity.create());
+        job.volumes.put(config, VolumeIdentity.create());
+        job.write("data", "rows");
+        Path uploads = Files.createDirectory(job.data(EMPTY_BIND).resolve("content"));
+        Files.writeString(uploads.resolve("photo"), "pixels");
+        Files.writeString(job.data(EMPTY_BIND).resolve("shipped"), "not the user's data");
+        Files.writeString(job.data(config).resolve("content"), "setting");
+        VolumeSnapshot snapshot = job.backUp();
+        var export = new SnapshotExport(job.restic, job);
+
+        Path all = export.download(job.list().capturedWith(snapshot));
+        assertThat(all.resolve("data/rows")).hasContent("rows");
+        assertThat(all.resolve(EMPTY_BIND).toFile().list()).containsExactly("photo");
+        assertThat(all.resolve(config + "/content")).hasContent("setting");
+        assertThat(export.download(List.of(snapshot)).toFile().list()).containsExactly("rows");
     }
 }

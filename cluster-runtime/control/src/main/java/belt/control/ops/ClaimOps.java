@@ -2,6 +2,7 @@ package belt.control.ops;
 
 import belt.control.volume.VolumeLocations;
 import belt.model.ClaimChange;
+import belt.model.Edit;
 import belt.model.LocalVolume;
 import belt.model.Node;
 import belt.model.NodeVolumes;
@@ -70,9 +71,9 @@ public final class ClaimOps {
                 : Stream.of(put, new Action.DesireTasks(displaced, TaskState.SHUTDOWN));
     }
 
-    /// The entry in the cluster's history for changes that a control loop makes on an operator's behalf.
-    public static Optional<Action> historyOf(View view, List<Action> changes, ChangeAuthor author) {
-        return Edits.of(view, changes).map(edit -> Commit.record(author, edit));
+    /// The entry in the cluster's history for volumes that a control loop moves or restores on an operator's behalf.
+    public static Action historyOf(List<String> volumes, ChangeAuthor author) {
+        return Commit.record(author, new Edit.OfLarge("volume", String.join(", ", volumes)));
     }
 
     private static VolumeClaim changed(View view, ClaimChange change) {

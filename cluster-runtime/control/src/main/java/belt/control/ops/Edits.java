@@ -9,6 +9,8 @@ import belt.model.NodeSpec;
 import belt.model.Service;
 import belt.model.ServiceSpec;
 import belt.model.StoredFile;
+import belt.model.TaskRuntime;
+import belt.model.backup.RepositoryRequest;
 import belt.store.Action;
 import belt.store.View;
 import java.util.HashMap;
@@ -35,13 +37,21 @@ final class Edits {
     /// Each deployment of a stack sends its secrets and configs again, for one.
     private static boolean changes(Edit edit) {
         return switch (edit) {
-            case Edit.OfService(_, var before, var after) -> !Objects.equals(before, after);
+            case Edit.OfService(_, var before, var after) ->
+                    !Objects.equals(before, after)
+                            && !(isAbsentOrInternal(before) && isAbsentOrInternal(after));
             case Edit.OfNode(_, _, var before, var after) -> !Objects.equals(before, after);
             case Edit.OfNetwork(_, var before, var after) -> !Objects.equals(before, after);
             case Edit.OfFile(_, _, _, var before, var after) -> !Objects.equals(before, after);
             case Edit.OfCluster(var before, var after) -> !before.equals(after);
             case Edit.OfLarge _ -> true;
         };
+    }
+
+    /// The job that opens a backup repository for a command is not what the operator has asked for.
+    private static boolean isAbsentOrInternal(@Nullable ServiceSpec spec) {
+        return spec == null
+                || (RepositoryRequest.isJob(spec) && spec.task().runtime() == TaskRuntime.EXEC);
     }
 
     private static Optional<Edit> of(View view, Action action) {

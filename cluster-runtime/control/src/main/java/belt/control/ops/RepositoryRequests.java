@@ -1,9 +1,14 @@
 package belt.control.ops;
 
+import belt.core.codec.RecordCodec;
+import belt.model.AccessEvent;
+import belt.model.Edit;
+import belt.model.ResourceChange;
 import belt.model.ServiceId;
 import belt.model.Task;
 import belt.model.backup.RepositoryRequest;
 import belt.model.backup.SnapshotPage;
+import belt.model.backup.VolumeSnapshot;
 import belt.store.Action;
 import belt.store.View;
 import java.util.ArrayList;
@@ -19,6 +24,16 @@ public final class RepositoryRequests {
         return view.spec(task.serviceId(), task.specVersion())
                 .filter(RepositoryRequest::isJob)
                 .flatMap(_ -> view.find(RepositoryRequest.KIND, task.serviceId().value()));
+    }
+
+    /// The entry in the history if the change asks for the files of snapshots.
+    static Optional<Edit> findDownload(ResourceChange change) {
+        return Optional.ofNullable(change.payload())
+                .filter(_ -> change.type().equals(RepositoryRequest.KIND))
+                .map(payload -> RecordCodec.of(RepositoryRequest.class).decode(payload.toArray()))
+                .map(request -> request.exports().stream().map(VolumeSnapshot::volume).toList())
+                .filter(volumes -> !volumes.isEmpty())
+                .map(volumes -> AccessEvent.VOLUME_DOWNLOAD.edit(String.join(", ", volumes)));
     }
 
     static Action storing(ServiceId job, SnapshotPage page) {

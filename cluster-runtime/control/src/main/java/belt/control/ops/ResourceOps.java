@@ -1,5 +1,6 @@
 package belt.control.ops;
 
+import belt.core.BeltException;
 import belt.core.Bytes;
 import belt.core.RandomId;
 import belt.model.Cluster;
@@ -111,6 +112,9 @@ public final class ResourceOps {
                 Commit.historyEntry(new Edit.OfLarge(Edit.SETTINGS, change.name()))
                         .ifPresent(actions::add);
             }
+            RepositoryRequests.findDownload(change)
+                    .flatMap(Commit::historyEntry)
+                    .ifPresent(actions::add);
         }
         return Optional.of(actions);
     }

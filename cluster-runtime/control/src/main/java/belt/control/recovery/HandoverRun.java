@@ -24,7 +24,6 @@ import belt.model.backup.VolumeHandover;
 import belt.model.backup.VolumeHandover.Cause;
 import belt.model.backup.VolumeHandover.Part;
 import belt.model.backup.VolumeHandover.State;
-import belt.model.backup.VolumeSnapshot;
 import belt.store.Action;
 import belt.store.ChangeAuthor;
 import belt.store.View;
@@ -349,11 +348,11 @@ record HandoverRun(
                                 claimedCopies(handover).isEmpty()
                                         ? State.COMMITTED
                                         : State.ACTIVATING);
-        List<Action> changes = changeClaims(handover);
+
         var author = new ChangeAuthor(handover.origin().who(), handover.origin().command());
         return concat(
-                changes,
-                ClaimOps.historyOf(view, changes, author).stream().toList(),
+                changeClaims(handover),
+                List.of(ClaimOps.historyOf(handover.volumes(), author)),
                 put(orderOnTarget(next, Kind.DISCARD, restoredPaths())));
     }
 

@@ -1,26 +1,25 @@
 package belt.control.recovery;
 
-import belt.store.Action;
-import belt.core.BeltException;
-import belt.store.ChangeAuthor;
-import belt.control.problem.ControlProblem;
 import belt.control.ops.HandoverOps;
+import belt.control.problem.ControlProblem;
+import belt.core.BeltException;
+import belt.model.NodeId;
+import belt.model.VolumeClaim;
 import belt.model.backup.HandoverRequest;
+import belt.model.backup.RecoveryGroup;
+import belt.model.backup.VolumeHandover;
+import belt.model.backup.VolumeHandover.Part;
+import belt.model.backup.VolumeSnapshot;
+import belt.store.Action;
+import belt.store.ChangeAuthor;
+import belt.store.View;
 import java.util.List;
 import java.util.Map;
-import belt.model.NodeId;
 import java.util.Objects;
 import java.util.Optional;
-import belt.model.backup.RecoveryGroup;
 import java.util.Set;
-import java.util.stream.Stream;
 import java.util.TreeMap;
-import belt.store.View;
-import belt.model.VolumeClaim;
-import belt.model.backup.VolumeHandover;
-import belt.model.backup.VolumeSnapshot;
-
-import belt.model.backup.VolumeHandover.Part;
+import java.util.stream.Stream;
 
 /// Fills volumes from the snapshots of other volumes that a recovery would use. The sources are only read. Valid only while the view may be read.
 public record LatestSnapshots(View view) {

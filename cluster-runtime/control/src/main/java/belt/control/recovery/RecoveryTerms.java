@@ -8,7 +8,6 @@ import belt.store.View;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /// The conditions under which the volumes of a dead node are handed over. They take the place of stopping its tasks.
 record RecoveryTerms(View view, VolumeHandover handover, PowerOff confirmation) {
@@ -31,7 +30,8 @@ record RecoveryTerms(View view, VolumeHandover handover, PowerOff confirmation) 
         return findGroup().orElseThrow().members().stream()
                 .filter(member -> member.part().snapshot() != null)
                 .map(member ->
-                        new SnapshotJobs.Source(member.part(), Objects.requireNonNull(member.job())))
+                        new SnapshotJobs.Source(
+                                member.part(), Objects.requireNonNull(member.job())))
                 .toList();
     }
 

@@ -1,6 +1,5 @@
 package belt.control.recovery;
 
-import java.util.Objects;
 import belt.control.ops.RepositoryRequests;
 import belt.control.volume.VolumeLocations;
 import belt.core.RandomId;
@@ -26,8 +25,8 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;

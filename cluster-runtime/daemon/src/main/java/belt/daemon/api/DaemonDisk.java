@@ -3,10 +3,12 @@ package belt.daemon.api;
 import belt.agent.problem.AgentProblem;
 import belt.agent.volume.EngineVolumes;
 import belt.core.BeltException;
+import belt.core.tar.TarOutput;
 import belt.http.swarm.node.NodeDisk;
 import belt.model.InactiveCopy;
 import belt.model.NodeVolumes;
 import belt.model.StagedCopy;
+import belt.model.TaskId;
 import belt.model.VolumeIdentity;
 import java.util.List;
 import java.util.Map;
@@ -50,6 +52,11 @@ public record DaemonDisk(Optional<EngineVolumes> volumes) implements NodeDisk {
     @Override
     public void remove(String volume, String id) throws InterruptedException {
         require().staging().remove(volume, id);
+    }
+
+    @Override
+    public Optional<TarOutput.Content> takeExport(TaskId task) {
+        return volumes.flatMap(each -> each.exports().take(task));
     }
 
     private EngineVolumes require() {

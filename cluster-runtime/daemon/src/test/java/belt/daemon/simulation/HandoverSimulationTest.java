@@ -9,13 +9,18 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import belt.control.Specs;
 import belt.control.ops.ClaimOps;
+import belt.control.recovery.LatestSnapshots;
 import belt.core.BeltException;
 import belt.daemon.simulation.HandoverWorld.Source;
 import belt.model.ClaimChange;
 import belt.model.ClusterRestore;
 import belt.model.DiskOrder;
 import belt.model.DiskOrder.Kind;
+import belt.model.Edit;
+import belt.model.PastChange;
 import belt.model.VolumeClaim;
+import belt.model.backup.BackupEvent;
+import belt.model.backup.BackupStatus;
 import belt.model.backup.HandoverRequest;
 import belt.model.backup.VolumeHandover;
 import belt.model.backup.VolumeHandover.Cause;
@@ -24,10 +29,12 @@ import belt.model.backup.VolumeHandover.State;
 import belt.model.backup.VolumeSnapshot;
 import belt.model.setting.RecoveryPolicy;
 import belt.store.Action;
+import belt.store.ChangeAuthor;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Random;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -471,5 +478,65 @@ class HandoverSimulationTest {
         world.handovers.submit(outdated);
         world.run(20);
         assertThat(world.state()).isEqualTo(restored);
+    }
+
+    /// Records a backup of both volumes, and has the leader copy it.
+    private static void copyLatest(HandoverWorld world, Map<String, String> targets) {
+        for (String volume : List.of("data", "wal")) {
+            var saved = new BackupEvent.Saved(List.of(world.snapshot(world.claim(volume))), null);
+            world.cluster.propose(
+                    new Action.PutResource(
+                            BackupStatus.KIND.encode(
+                                    volume,
+                                    BackupStatus.initial("/" + volume).after(volume, saved)),
+                            Action.ANY_VERSION));
+        }
+        Action start =
+                world.cluster.store.read(view ->
+                        new LatestSnapshots(view)
+                                .copy(
+                                        HandoverWorld.ID,
+                                        targets,
+                                        "staging",
+                                        world.agents.get(1).id,
+                                        new ChangeAuthor("ada", "belt volume restore")));
+        world.cluster.propose(start);
+    }
+
+    @Test
+    void aCopyOfTheLatestSnapshotsLeavesItsSourcesAlone() throws InterruptedException {
+        forEachSeed((_, random) -> {
+            var world = new HandoverWorld();
+            List<VolumeClaim> sources = HandoverWorld.VOLUMES.stream().map(world::claim).toList();
+            copyLatest(world, Map.of("data", "staging_data", "wal", "staging_wal"));
+            disturb(world, random);
+            world.finish();
+
+            SimulatedDisk target = world.agents.get(1).disk;
+            for (String volume : List.of("staging_data", "staging_wal")) {
+                assertThat(target.has(world.claim(volume))).isTrue();
+                assertThat(target.read(volume)).isEqualTo(HandoverWorld.SNAPSHOT);
+            }
+            assertThat(Objects.requireNonNull(world.claim("staging_data").identity()).id())
+                    .isNotEqualTo(Objects.requireNonNull(world.claim("data").identity()).id());
+            assertThat(HandoverWorld.VOLUMES.stream().map(world::claim)).isEqualTo(sources);
+            assertThat(world.starts()).isEmpty();
+            List<PastChange> history =
+                    world.cluster.store.read(view -> List.copyOf(view.history()));
+            assertThat(history)
+                    .extracting(PastChange::edit)
+                    .containsExactly(new Edit.OfLarge("volume", "staging_data, staging_wal"));
+        });
+    }
+
+    @Test
+    void aCopyNeitherSplitsACaptureNorReplacesASource() throws InterruptedException {
+        var world = new HandoverWorld();
+        assertThatThrownBy(() -> copyLatest(world, Map.of("data", "staging_data")))
+                .hasMessageContaining("captured together with wal");
+        assertThatThrownBy(() -> copyLatest(world, Map.of("data", "wal", "wal", "other")))
+                .hasMessageContaining("both a source and a target");
+        assertThatThrownBy(() -> copyLatest(world, Map.of(HandoverWorld.PATH, "other")))
+                .hasMessageContaining("no backup");
     }
 }

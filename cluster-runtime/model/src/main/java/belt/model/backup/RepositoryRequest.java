@@ -1,5 +1,6 @@
 package belt.model.backup;
 
+import belt.model.ProjectMount;
 import belt.model.ResourceAccess;
 import belt.model.ResourceType;
 import belt.model.ServiceSpec;
@@ -8,14 +9,20 @@ import belt.model.VolumeIdentity;
 import belt.model.setting.BackupSettings;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /// The work of a one-off job that has the secrets of a backup job. Only the cluster knows the password, so clients cannot open a repository.
 /// The job has {@link TaskOption#REPOSITORY_REQUEST}. The resource is named after the job's id, and is removed with the job.
 ///
 /// @param fetches empty unless the operation is `FETCH`
 /// @param wantedId the beginning of the id of a snapshot to list whatever its age; may be empty
+/// @param exports empty unless the operation is `EXPORT`
 public record RepositoryRequest(
-        BackupSettings settings, Operation operation, List<Fetch> fetches, String wantedId) {
+        BackupSettings settings,
+        Operation operation,
+        List<Fetch> fetches,
+        String wantedId,
+        List<VolumeSnapshot> exports) {
     /// Whoever may create the job may also say what it does.
     public static final ResourceType<RepositoryRequest> KIND =
             new ResourceType<>(
@@ -29,7 +36,20 @@ public record RepositoryRequest(
         /// Stages snapshots as new copies of their volumes.
         FETCH,
         /// Accepts the repository that is at the location now, or creates one.
-        NEW_REPOSITORY
+        NEW_REPOSITORY,
+        /// Downloads snapshots to the node, and offers their files to one client of its API.
+        EXPORT
+    }
+
+    public RepositoryRequest(
+            BackupSettings settings, Operation operation, List<Fetch> fetches, String wantedId) {
+        this(settings, operation, fetches, wantedId, List.of());
+    }
+
+    /// Whether it has a snapshot of a path on a node, which only admins may read.
+    public boolean readsNodePath() {
+        return Stream.concat(exports.stream(), fetches.stream().map(Fetch::snapshot))
+                .anyMatch(snapshot -> ProjectMount.isNodePath(snapshot.volume()));
     }
 
     /// @param identity that of the staged copy

@@ -1,10 +1,10 @@
 package belt.model.backup;
 
-import belt.model.ProjectMount;
 import belt.core.RandomId;
 import belt.core.Sha256;
 import belt.model.DiskOrder;
 import belt.model.NodeId;
+import belt.model.ProjectMount;
 import belt.model.ResourceAccess;
 import belt.model.ResourceType;
 import belt.model.VolumeIdentity;

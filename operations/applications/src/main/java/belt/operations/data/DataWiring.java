@@ -11,6 +11,8 @@ import belt.operations.data.backup.RestoreCheck;
 import belt.operations.data.volume.BackupJob;
 import belt.operations.data.volume.BackupRepository;
 import belt.operations.data.volume.ClaimedVolume;
+import belt.operations.data.volume.CrossRestore;
+import belt.operations.data.volume.DirectoryRestore;
 import belt.operations.data.volume.DiskContents;
 import belt.operations.data.volume.GroupMove;
 import belt.operations.data.volume.Handover;
@@ -116,6 +118,14 @@ public final class DataWiring {
                 context.out(),
                 job,
                 target);
+    }
+
+    public CrossRestore crossRestore() {
+        return new CrossRestore(access.apis(), this::handover, this::repository, context.out());
+    }
+
+    public DirectoryRestore directoryRestore() {
+        return new DirectoryRestore(access.apis(), this::repository, context.out());
     }
 
     public PowerCheck powerCheck() {

@@ -11,9 +11,11 @@ import belt.http.swarm.node.LeaderGate;
 import belt.http.swarm.node.LocalNode;
 import belt.http.swarm.node.Requests;
 import belt.model.Meta;
+import belt.model.ResourceAccess;
 import belt.model.ResourceChange;
 import belt.model.ResourceType;
 import belt.model.StoredResource;
+import belt.model.backup.RepositoryRequest;
 import belt.model.dns.DnsSettings;
 import belt.model.health.AlertReceiver;
 import belt.model.kernel.KernelSettings;
@@ -104,6 +106,12 @@ public final class ResourcesApi {
         if (type.equals(StackReleases.KIND)) {
             ReleaseCheck.checkWrite(
                     leading.store(), ClientRole.of(exchange, leading.store()), resource);
+        }
+        if (type.equals(RepositoryRequest.KIND)
+                && RepositoryRequest.KIND.decode(resource).readsNodePath()) {
+            ClientRole.of(exchange, leading.store())
+                    .require(
+                            ResourceAccess.Level.ADMIN, "reading the snapshot of a path on a node");
         }
         Bytes secret = bytes(body, "Secret");
         boolean hasSecret =

@@ -10,6 +10,7 @@ import belt.model.CopyMetadata;
 import belt.model.InactiveCopy;
 import belt.model.NodeVolumes;
 import belt.model.StagedCopy;
+import belt.model.TaskId;
 import belt.model.VolumeIdentity;
 import belt.spec.ApiError;
 import belt.spec.json.JsonWriter;
@@ -34,7 +35,15 @@ public final class NodeDiskApi {
                         "GET",
                         "/belt/v1/volume-copies",
                         (exchange, _) -> copies(exchange))
+                .on(Permission.DEPLOY, "GET", "/belt/v1/snapshot-exports/{task}", this::export)
                 .on("POST", PATH + "/{volume}/{action}", this::change);
+    }
+
+    private void export(Exchange exchange, List<String> parts) throws IOException {
+        String task = parts.getFirst();
+        disk.takeExport(new TaskId(task))
+                .orElseThrow(() -> ApiError.notFound("task " + task + " offers no snapshot"))
+                .writeTo(exchange.stream(200, "application/x-tar"));
     }
 
     private void list(Exchange exchange) throws InterruptedException {

@@ -1,6 +1,5 @@
 package belt.http.swarm.service;
 
-import java.util.Optional;
 import belt.core.ClaimLabel;
 import belt.core.codec.MalformedException;
 import belt.core.codec.RecordCodec;
@@ -20,6 +19,7 @@ import belt.spec.ApiError;
 import java.io.IOException;
 import java.util.Base64;
 import java.util.List;
+import java.util.Optional;
 
 /// Begins and signals the restores and moves of volumes. Their progress is read as resources.
 public final class HandoversApi {
@@ -65,7 +65,8 @@ public final class HandoversApi {
                         .anyMatch(part ->
                                 !part.retained().isEmpty()
                                         || (part.snapshot() != null
-                                                && ProjectMount.isNodePath(part.snapshot().volume())));
+                                                && ProjectMount.isNodePath(
+                                                        part.snapshot().volume())));
     }
 
     private static HandoverRequest decode(String payload) {

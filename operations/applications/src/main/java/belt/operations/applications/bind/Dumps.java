@@ -17,6 +17,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -39,6 +40,9 @@ public record Dumps(Path record) {
     private static final Pattern MIGRATIONS = Pattern.compile("(?i)(.*[._-])?migrat(e|ions?)");
     private static final Pattern VERSIONED = Pattern.compile("(?i)v?\\d.*");
     private static final Set<String> PLACEHOLDERS = Set.of(".gitkeep", ".keep", ".gitignore");
+
+    /// In place of an identity: all files below the path are dumps.
+    private static final String TREE = "tree";
 
     private record Entry(String path, String identity) {}
 
@@ -132,6 +136,16 @@ public record Dumps(Path record) {
 
     /// A file need not exist yet, but is then not recognized after a rename.
     public void remember(Collection<Path> files) throws IOException {
+        append(files, Dumps::identity);
+    }
+
+    /// Remembers all files in a directory with one line, however many they are.
+    public void rememberTree(Path directory) throws IOException {
+        append(List.of(directory), _ -> TREE);
+    }
+
+    private void append(Collection<Path> files, Function<Path, String> identity)
+            throws IOException {
         if (files.isEmpty()) {
             return;
         }
@@ -139,7 +153,7 @@ public record Dumps(Path record) {
         for (Path file : files) {
             lines.append(URLEncoder.encode(file.toString(), StandardCharsets.UTF_8))
                     .append(' ')
-                    .append(identity(file))
+                    .append(identity.apply(file))
                     .append('\n');
         }
         Files.createDirectories(record.resolveSibling(""));
@@ -170,7 +184,11 @@ public record Dumps(Path record) {
     Predicate<Path> read() {
         var paths = new HashSet<String>();
         var identities = new HashSet<String>();
+        var trees = new HashSet<String>();
         for (Entry entry : entries()) {
+            if (entry.identity().equals(TREE)) {
+                trees.add(entry.path() + "/");
+            }
             paths.add(entry.path());
             identities.add(entry.identity());
         }
@@ -180,6 +198,7 @@ public record Dumps(Path record) {
         identities.remove("");
         return file ->
                 paths.contains(file.toString())
+                        || trees.stream().anyMatch(file.toString()::startsWith)
                         || (isData(file)
                                 && paths.contains(file.toString().replaceFirst("\\.[^.]*$", "")))
                         || identities.contains(identity(file));

@@ -37,6 +37,7 @@ final class Extraction {
     /// For each file that was written, whether it is new.
     private final Map<String, Boolean> written = new HashMap<>();
 
+    private boolean skippedWorkspace;
     private Path archiveRoot = Path.of("/");
 
     /// @param destination the path of the archive's first entry
@@ -53,6 +54,7 @@ final class Extraction {
         for (; next.isPresent(); next = tar.next()) {
             TarEntry entry = next.get().withName(relative(next.get().name()));
             if (LocalTree.isInWorkspace(entry.name())) {
+                skippedWorkspace = true;
                 continue;
             }
             if (entry.isFile()) {
@@ -66,6 +68,10 @@ final class Extraction {
         for (TarEntry directory : createdDirectories) {
             setAttributes(resolve(directory.name()), directory);
         }
+    }
+
+    boolean skippedWorkspace() {
+        return skippedWorkspace;
     }
 
     /// Keeps the dumps among the extracted files out of images.

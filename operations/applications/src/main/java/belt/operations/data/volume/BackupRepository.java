@@ -2,11 +2,13 @@ package belt.operations.data.volume;
 
 import belt.client.ClaimSummary;
 import belt.client.ClusterClient;
+import belt.client.DiskClient;
 import belt.client.NodeSummary;
 import belt.client.ServiceSummary;
 import belt.client.TaskSummary;
 import belt.core.BeltException;
 import belt.core.CoreProblem;
+import belt.core.FileFailure;
 import belt.core.RandomId;
 import belt.model.Availability;
 import belt.model.NodeState;
@@ -14,12 +16,17 @@ import belt.model.TaskOption;
 import belt.model.TaskState;
 import belt.model.TypedResource;
 import belt.model.backup.RepositoryRequest;
+import belt.model.backup.RepositoryRequest.Operation;
 import belt.model.backup.SnapshotListing;
 import belt.model.backup.SnapshotPage;
+import belt.model.backup.VolumeSnapshot;
 import belt.operations.access.api.Apis;
 import belt.operations.access.api.OutdatedNodes;
 import belt.operations.access.api.Polling;
+import belt.operations.applications.copy.NewDirectory;
 import belt.operations.workspace.invocation.Reporter;
+import java.io.IOException;
+import java.io.InputStream;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -28,6 +35,9 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /// Works on the repository of a backup job through one-off jobs on a node, because only the cluster has the password.
 public final class BackupRepository {
@@ -84,23 +94,71 @@ public final class BackupRepository {
 
     /// @param wantedId as in {@link RepositoryRequest}
     public SnapshotListing list(String wantedId) throws InterruptedException {
-        return run(RepositoryRequest.Operation.LIST, wantedId)
-                .orElseThrow(() ->
-                        failure(
-                                "the list of snapshots is incomplete; the node's disk may be full"));
+        return withJob(
+                new RepositoryRequest(job.settings(), Operation.LIST, List.of(), wantedId),
+                (id, name) -> {
+                    await(id, name, _ -> false);
+                    return SnapshotPage.join(
+                                    manager().resources().list(SnapshotPage.KIND, id).stream()
+                                            .map(TypedResource::value)
+                                            .toList())
+                            .orElseThrow(() ->
+                                    failure(
+                                            "the list of snapshots is incomplete; the node's disk may be full"));
+                });
     }
 
     /// Accepts the repository that is at the job's location now, or creates one.
     public void startNew() throws InterruptedException {
-        run(RepositoryRequest.Operation.NEW_REPOSITORY, "");
+        var request =
+                new RepositoryRequest(job.settings(), Operation.NEW_REPOSITORY, List.of(), "");
+        withJob(
+                request,
+                (id, name) -> {
+                    await(id, name, _ -> false);
+                    return id;
+                });
     }
 
-    /// @return the listing, if one was requested and is complete
-    private Optional<SnapshotListing> run(RepositoryRequest.Operation operation, String wantedId)
+    /// Writes the files of snapshots to a directory; those of several to one subdirectory each.
+    void export(List<VolumeSnapshot> snapshots, NewDirectory directory)
             throws InterruptedException {
+        DiskClient disk = apis.ofNode(node).disk();
+        withJob(
+                new RepositoryRequest(job.settings(), Operation.EXPORT, List.of(), "", snapshots),
+                (id, name) -> {
+                    var offered = new AtomicReference<@Nullable InputStream>();
+                    await(
+                            id,
+                            name,
+                            task -> {
+                                disk.takeExport(task.id()).ifPresent(offered::set);
+                                return offered.get() != null;
+                            });
+                    try (InputStream archive =
+                            Optional.ofNullable(offered.get())
+                                    .orElseThrow(
+                                            () -> failure("another client has taken the files"))) {
+                        directory.fill(archive, out);
+                    } catch (IOException e) {
+                        throw new BeltException.OperationFailed(
+                                VolumeProblem.COPY_FAILED,
+                                "nothing was written to %s: %s"
+                                        .formatted(directory.path(), FileFailure.reason(e)),
+                                e);
+                    }
+                    return id;
+                });
+    }
+
+    private interface Use<T> {
+        T of(String jobId, String jobName) throws InterruptedException;
+    }
+
+    /// The job, its results and its files exist only during the use.
+    private <T> T withJob(RepositoryRequest request, Use<T> use) throws InterruptedException {
         OutdatedNodes.requireNone(apis.machineNodes(List.of(node)));
         removeLeftovers();
-        var request = new RepositoryRequest(job.settings(), operation, List.of(), wantedId);
         String name = "belt-restic-" + RandomId.next().substring(0, 8);
         String id =
                 manager()
@@ -108,30 +166,7 @@ public final class BackupRepository {
                         .create(TaskOption.REPOSITORY_REQUEST.addTo(job.oneOff(name, node)));
         try {
             manager().resources().put(RepositoryRequest.KIND, id, request);
-            polling.require(
-                    "job " + name + " has finished",
-                    CoreProblem.DEADLINE,
-                    () -> {
-                        if (manager().nodes().require(node.id()).state() == NodeState.DOWN) {
-                            throw failure("the node is down");
-                        }
-                        return findEnded(id).isPresent();
-                    });
-            TaskSummary task =
-                    findEnded(id).orElseThrow(() -> failure("job " + name + " was removed"));
-            if (task.state() != TaskState.COMPLETE) {
-                throw failure(
-                        task.status().error().isEmpty()
-                                ? "job " + name + " was stopped"
-                                : task.status().error());
-            }
-            if (operation != RepositoryRequest.Operation.LIST) {
-                return Optional.empty();
-            }
-            return SnapshotPage.join(
-                    manager().resources().list(SnapshotPage.KIND, id).stream()
-                            .map(TypedResource::value)
-                            .toList());
+            return use.of(id, name);
         } catch (BeltException.StillRunning e) {
             throw failure(
                     e.getMessage() + "; the job was canceled; allow more time with --timeout");
@@ -140,14 +175,38 @@ public final class BackupRepository {
         }
     }
 
+    /// Returns when the job has completed, or its running task is ready.
+    private void await(String id, String name, Predicate<TaskSummary> ready)
+            throws InterruptedException {
+        polling.require(
+                "job " + name + " has finished",
+                CoreProblem.DEADLINE,
+                () -> {
+                    if (manager().nodes().require(node.id()).state() == NodeState.DOWN) {
+                        throw failure("the node is down");
+                    }
+                    for (TaskSummary task : tasks(id)) {
+                        if (task.state() == TaskState.COMPLETE
+                                || (task.state() == TaskState.RUNNING && ready.test(task))) {
+                            return true;
+                        }
+                        if (task.state().terminal()) {
+                            throw failure(
+                                    task.status().error().isEmpty()
+                                            ? "job " + name + " was stopped"
+                                            : task.status().error());
+                        }
+                    }
+                    return false;
+                });
+    }
+
     private ClusterClient manager() throws InterruptedException {
         return apis.manager().client();
     }
 
-    private Optional<TaskSummary> findEnded(String service) throws InterruptedException {
-        return manager().tasks().list(Map.of("service", List.of(service))).stream()
-                .filter(task -> task.state().terminal())
-                .findFirst();
+    private List<TaskSummary> tasks(String service) throws InterruptedException {
+        return manager().tasks().list(Map.of("service", List.of(service)));
     }
 
     /// Removes the jobs of commands that were killed.
@@ -156,9 +215,10 @@ public final class BackupRepository {
         for (ServiceSummary service : manager().services().list()) {
             if (RepositoryRequest.isJob(service.spec())
                     && service.createdAt().isBefore(limit)
-                    && findEnded(service.id())
-                            .filter(task -> task.status().at().isBefore(limit))
-                            .isPresent()) {
+                    && tasks(service.id()).stream()
+                            .anyMatch(task ->
+                                    task.state().terminal()
+                                            && task.status().at().isBefore(limit))) {
                 remove(service.id());
             }
         }

@@ -77,23 +77,35 @@ public final class Handover {
         this.detached = detached;
         this.group = List.copyOf(group);
         this.target = target;
-        group.forEach(volume -> setPart(volume.name(), null, "", ""));
+        group.forEach(volume -> setPart(volume.name(), null, "", "", ""));
     }
 
     private void setPart(
-            String volume, @Nullable VolumeSnapshot snapshot, String job, String retained) {
+            String volume,
+            @Nullable VolumeSnapshot snapshot,
+            String job,
+            String retained,
+            String stack) {
         ClaimSummary claim = ClaimedVolume.require(group, volume).claim();
         NodeId holder = claim.version() == 0 ? null : new NodeId(claim.nodeId());
-        parts.put(volume, new Part(volume, claim.identity(), snapshot, holder, job, retained));
+        parts.put(
+                volume, new Part(volume, claim.identity(), snapshot, holder, job, retained, stack));
     }
 
     void useSnapshot(VolumeSnapshot snapshot, BackupJob job) {
-        setPart(snapshot.volume(), snapshot, job.service().name(), "");
+        useSnapshot(snapshot, job, snapshot.volume(), "");
+    }
+
+    /// Gives a volume the snapshot of another one.
+    ///
+    /// @param stack the one that the volume belongs to; empty for none
+    void useSnapshot(VolumeSnapshot snapshot, BackupJob job, String volume, String stack) {
+        setPart(volume, snapshot, job.service().name(), "", stack);
     }
 
     void useRetained(RetainedCopy copy) throws InterruptedException {
         CopyMetadata metadata = copy.metadata();
-        setPart(copy.volume(), null, "", copy.id());
+        setPart(copy.volume(), null, "", copy.id(), "");
         addCopy(
                 ClaimedVolume.require(group, copy.volume()),
                 metadata.staged() != null ? metadata.staged() : metadata.former());

@@ -35,7 +35,7 @@ public record HandoverChecks(Apis apis, Polling polling, Reporter out) {
         new TargetImages(apis, polling, target).require(group);
     }
 
-    private static void requireUpgraded(
+    static void requireUpgraded(
             ClusterClient manager, List<ClaimedVolume> group, NodeSummary target) {
         Set<String> involved =
                 Stream.concat(

@@ -8,10 +8,12 @@ import belt.model.ProjectMount;
 import belt.model.backup.VolumeHandover;
 import belt.model.backup.VolumeHandover.Part;
 import belt.model.backup.VolumeHandover.State;
+import belt.model.backup.VolumeSnapshot;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Puts the progress and the outcome of a handover into words.
 ///
@@ -133,7 +135,13 @@ record HandoverReport(VolumeHandover handover, Map<String, String> hostnames) {
                                     .withDetail(handover.error())
                                     .withRemedy(
                                             "belt volume snapshots "
-                                                    + handover.volumes().getFirst());
+                                                    + handover.parts().stream()
+                                                            .flatMap(part ->
+                                                                    Stream.ofNullable(
+                                                                            part.snapshot()))
+                                                            .map(VolumeSnapshot::volume)
+                                                            .findFirst()
+                                                            .orElse(handover.volumes().getFirst()));
                     case IN_USE ->
                             new BeltException.Conflict(VolumeProblem.IN_USE, message)
                                     .withRemedy("belt volume ls");

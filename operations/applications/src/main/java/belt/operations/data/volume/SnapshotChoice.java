@@ -6,6 +6,7 @@ import belt.model.VolumeIdentity;
 import belt.model.backup.SizeDrop;
 import belt.model.backup.SnapshotListing;
 import belt.model.backup.VolumeSnapshot;
+import belt.operations.workspace.invocation.Reporter;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
@@ -63,6 +64,13 @@ public record SnapshotChoice(SnapshotListing listing, String volume, String data
                 + (snapshot.isEmpty() ? ", empty" : "")
                 + (snapshot.complete() ? "" : ", incomplete")
                 + ")";
+    }
+
+    static void warnAboutOldDumps(List<VolumeSnapshot> snapshots, Reporter out) {
+        if (snapshots.stream().anyMatch(VolumeSnapshot::hookSkipped)) {
+            out.warnOnce(
+                    "the snapshot was taken while its service was stopped, so any dump in it is older than its other files");
+        }
     }
 
     /// @param wanted {@link #LATEST}, or the beginning of an id

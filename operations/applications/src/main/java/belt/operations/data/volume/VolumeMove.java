@@ -108,7 +108,7 @@ public record VolumeMove(ClaimedVolume volume, String to) {
                 .anyMatch(each -> HostGroup.volumesOf(each.spec()).contains(other.name()));
     }
 
-    private static boolean shareTask(ClaimedVolume one, ClaimedVolume other) {
+    static boolean shareTask(ClaimedVolume one, ClaimedVolume other) {
         return one.services().stream()
                 .anyMatch(service ->
                         java.util.stream.LongStream.rangeClosed(0, Math.max(1, service.desired()))

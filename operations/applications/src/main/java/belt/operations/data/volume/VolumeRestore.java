@@ -343,10 +343,7 @@ public final class VolumeRestore {
                                 + " is from the same moment, and is not restored");
             }
         }
-        if (snapshots.stream().anyMatch(VolumeSnapshot::hookSkipped)) {
-            out.warnOnce(
-                    "the snapshot was taken while its service was stopped, so any dump in it is older than its other files");
-        }
+        SnapshotChoice.warnAboutOldDumps(snapshots, out);
         chosen.put(source, snapshots);
     }
 

@@ -1,0 +1,86 @@
+package belt.operations.applications.copy;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import belt.core.tar.TarOutput;
+import belt.operations.SilentEnvironment;
+import belt.operations.applications.bind.Dumps;
+import belt.operations.applications.bind.PrivateFiles;
+import belt.operations.applications.image.Withheld;
+import belt.operations.workspace.invocation.Environment;
+import belt.operations.workspace.invocation.Reporter;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class NewDirectoryTest {
+    @TempDir private Path root;
+    private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    private final TarOutput tar = new TarOutput(bytes);
+
+    private Environment environment() {
+        return SilentEnvironment.of(
+                root, Map.of("XDG_STATE_HOME", root.resolve("state").toString()), "");
+    }
+
+    private NewDirectory target() throws IOException {
+        Files.createDirectories(root.resolve("out/files"));
+        return NewDirectory.at(environment(), "out/files");
+    }
+
+    private void fill(NewDirectory directory) throws IOException {
+        tar.finish();
+        directory.fill(new ByteArrayInputStream(bytes.toByteArray()), Reporter.SILENT);
+    }
+
+    @Test
+    void anEmptyDirectoryGetsFilesThatNoDeploymentUploads() throws IOException {
+        tar.folder("data", 0755, Instant.EPOCH);
+        tar.folder("data/base", 0700, Instant.EPOCH);
+        tar.file("data/base/1", new byte[3]);
+        NewDirectory directory = target();
+        fill(directory);
+
+        assertThat(root.resolve("out").toFile().list()).containsExactly("files");
+        var files = new PrivateFiles(List.of(), Set.of(), List.of(), Dumps.of(environment()));
+        assertThat(files.find(directory.path().resolve("base/1"))).contains(Withheld.DUMP);
+        assertThat(files.find(Files.createFile(directory.path().resolveSibling("files.txt"))))
+                .isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"data/../stray", "/stray", "data/up/stray", "data/up", "data/first"})
+    void aBadEntryLeavesNothingBehind(String name) throws IOException {
+        tar.folder("data", 0755, Instant.EPOCH);
+        tar.file("data/first", new byte[1]);
+        tar.link("data/up", "..", Instant.EPOCH);
+        tar.file(name, new byte[1]);
+
+        assertThatThrownBy(() -> fill(target())).isInstanceOf(IOException.class);
+        assertThat(root.resolve("out").toFile().list()).containsExactly("files");
+        assertThat(root.resolve("out/files")).isEmptyDirectory();
+    }
+
+    @Test
+    void aFileThatAppearsMeanwhileIsKept() throws IOException {
+        NewDirectory directory = target();
+        Files.writeString(root.resolve("out/files/mine"), "mine");
+        tar.folder("data", 0555, Instant.EPOCH);
+        tar.file("data/mine", new byte[1]);
+
+        assertThatThrownBy(() -> fill(directory)).isInstanceOf(IOException.class);
+        assertThat(root.resolve("out/files/mine")).hasContent("mine");
+        assertThat(root.resolve("out").toFile().list()).containsExactly("files");
+    }
+}
