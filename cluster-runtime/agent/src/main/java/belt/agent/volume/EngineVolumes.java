@@ -48,6 +48,7 @@ public final class EngineVolumes implements LocalVolumes {
     private final CopyExpiry expiry;
     private final SnapshotOrders snapshots;
     private final SlowOrders slowOrders = new SlowOrders();
+    private final OfferedTrees exports = new OfferedTrees();
     private volatile @Nullable ClaimedPaths paths;
 
     /// The {@link NodeVolumes#paths} of the latest listing.
@@ -71,6 +72,10 @@ public final class EngineVolumes implements LocalVolumes {
 
     public VolumeStaging staging() {
         return staging;
+    }
+
+    public OfferedTrees exports() {
+        return exports;
     }
 
     CopyExpiry expiry() {

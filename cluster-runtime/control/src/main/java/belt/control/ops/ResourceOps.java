@@ -115,6 +115,9 @@ public final class ResourceOps {
             findHistoryKind(view, change)
                     .flatMap(kind -> Commit.historyEntry(new Edit.OfLarge(kind, change.name())))
                     .ifPresent(actions::add);
+            RepositoryRequests.findDownload(change)
+                    .flatMap(Commit::historyEntry)
+                    .ifPresent(actions::add);
         }
         return Optional.of(actions);
     }

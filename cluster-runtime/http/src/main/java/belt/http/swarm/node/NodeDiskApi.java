@@ -12,6 +12,7 @@ import belt.model.InactiveCopy;
 import belt.model.NodeVolumes;
 import belt.model.SnapshotCost;
 import belt.model.StagedCopy;
+import belt.model.TaskId;
 import belt.model.VolumeIdentity;
 import belt.spec.ApiError;
 import belt.spec.json.JsonWriter;
@@ -38,7 +39,15 @@ public final class NodeDiskApi {
                         "/belt/v1/volume-copies",
                         (exchange, _) -> copies(exchange))
                 .on(Permission.READ, "GET", SnapshotCost.target("{volume}"), this::snapshotCost)
+                .on(Permission.DEPLOY, "GET", "/belt/v1/snapshot-exports/{task}", this::export)
                 .on("POST", PATH + "/{volume}/{action}", this::change);
+    }
+
+    private void export(Exchange exchange, List<String> parts) throws IOException {
+        String task = parts.getFirst();
+        disk.takeExport(new TaskId(task))
+                .orElseThrow(() -> ApiError.notFound("task " + task + " offers no snapshot"))
+                .writeTo(exchange.stream(200, "application/x-tar"));
     }
 
     private void list(Exchange exchange) throws InterruptedException {
