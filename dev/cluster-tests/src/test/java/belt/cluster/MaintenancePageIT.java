@@ -88,7 +88,7 @@ class MaintenancePageIT extends SharedCluster {
                         "belt docker node ls --format '{{.Hostname}} {{.ManagerStatus}}' | awk '/Leader/ {print $1}'");
         List<String> others = NODES.stream().filter(node -> !node.equals(leader)).toList();
         sh.ok("belt machine kill -y " + leader + "; belt active " + others.getFirst());
-        sh.await("belt why belt-proxy | head -n 1", "belt-proxy: 2 of 2 tasks running");
+        sh.await("belt docker node ls --format '{{.Status}}' | sort | xargs", "Down Ready Ready");
         assertPage(others, "shop.test");
 
         sh.ok("belt stack maintenance off shop");
