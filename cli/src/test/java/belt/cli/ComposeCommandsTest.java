@@ -2,6 +2,8 @@ package belt.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import belt.client.LogClient;
+import belt.client.LogStream;
 import belt.client.ServiceSummary;
 import belt.client.TaskSummary;
 import belt.daemon.testkit.Await;
@@ -14,11 +16,16 @@ import belt.model.ServiceSpec;
 import belt.model.setting.RunState;
 import belt.operations.applications.project.DeployedProject;
 import belt.operations.applications.project.ProjectLifecycle;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -445,6 +452,59 @@ class ComposeCommandsTest {
                     .contains("ANY=[REDACTED]", "healthcheck.test")
                     .doesNotContain("hunter");
         }
+    }
+
+    @Test
+    void logsOutliveTheirTasksButNotTheirService() throws Exception {
+        write("web: {image: hello, scale: 2}\ndb: {image: hello}");
+        compose(0, "up -d");
+        FakeTask removed =
+                tasks("web").stream()
+                        .filter(task -> task.work().task().slot() == 2)
+                        .findAny()
+                        .orElseThrow();
+        removed.print("one");
+        tasks("db").getFirst().print("two");
+        removed.print("three");
+        Instant middle = Instant.now();
+        removed.print("four");
+        compose(0, "up -d --scale web=1");
+        Await.until("the log is retained", this::retainedLogs, count -> count == 1);
+
+        assertThat(compose(0, "logs --no-log-prefix")).endsWith("one\ntwo\nthree\nfour\n");
+        assertThat(compose(0, "logs -n 1 --until " + middle + " web").lines())
+                .hasSize(2)
+                .last()
+                .isEqualTo("shop_web.2.%.12s@node1    | three".formatted(removed.id()));
+        run.belt(
+                0,
+                "logs",
+                "--raw",
+                "-f",
+                "--tail",
+                "1",
+                "--until",
+                Instant.now().plusMillis(500).toString(),
+                "shop_web");
+        assertThat(run.out).isEqualTo("world\nfour\n");
+        // Docker's CLI would fail to inspect the deleted task.
+        try (LogStream plain =
+                cluster.api()
+                        .logs()
+                        .service("shop_web", new LogClient.Query(-1, false, null, false))) {
+            assertThat(Stream.generate(plain::next).takeWhile(Optional::isPresent)).hasSize(2);
+        }
+        compose(2, "logs --since 1m --until 2m");
+
+        compose(0, "down");
+        Await.until("the log is deleted", this::retainedLogs, count -> count == 0);
+        compose(0, "up -d --scale web=1");
+        assertThat(compose(0, "logs --no-log-prefix web")).isEqualTo("hello\nworld\n");
+    }
+
+    private long retainedLogs() {
+        File directory = cluster.node("node1").config().stateDir().resolve("agent/logs").toFile();
+        return Objects.requireNonNull(directory.list((_, name) -> name.endsWith(".gz"))).length;
     }
 
     @Test

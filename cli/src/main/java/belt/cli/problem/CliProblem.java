@@ -10,6 +10,9 @@ public enum CliProblem implements ProblemCode {
     OTHER_CLUSTER(
             "cli.other-cluster",
             "Select one cluster: check --context, BELT_CONTEXT and the cluster file"),
+    LOG_TOO_LARGE(
+            "cli.log-too-large",
+            "Select fewer lines with --since and --until, or free space in that directory"),
     ENVIRONMENT(
             "cli.no-environment", "Select an environment of the cluster file with --environment"),
     OTHER_ENVIRONMENT(

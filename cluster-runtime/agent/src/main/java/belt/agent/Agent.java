@@ -2,7 +2,10 @@ package belt.agent;
 
 import belt.agent.files.FileRequests;
 import belt.agent.files.MemoryFiles;
+import belt.agent.logs.LogArchive;
+import belt.agent.logs.LogRetention;
 import belt.agent.logs.LogSubscriptions;
+import belt.agent.logs.NodeLogs;
 import belt.agent.session.Connector;
 import belt.agent.session.ReconnectPauses;
 import belt.agent.session.Session;
@@ -10,6 +13,7 @@ import belt.agent.session.SessionHost;
 import belt.agent.session.StandbyLinks;
 import belt.agent.task.Executor;
 import belt.agent.task.LocalNode;
+import belt.agent.task.LogKeeper;
 import belt.agent.task.RunningTask;
 import belt.agent.task.TaskFiles;
 import belt.agent.task.TaskTable;
@@ -29,13 +33,16 @@ import belt.api.TaskMessage.Assignments;
 import belt.api.VolumeMessage;
 import belt.core.RandomId;
 import belt.model.NodeDescription;
+import belt.model.ServiceId;
 import belt.model.ServiceSpec;
 import belt.model.TaskId;
 import belt.model.TaskState;
 import belt.model.TaskStatus;
+import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
@@ -78,6 +85,7 @@ public final class Agent implements AutoCloseable {
     private final StandbyLinks standby;
     private final Session session;
     private final LogSubscriptions logs;
+    private final Optional<LogRetention> retention;
     private final String instance = RandomId.next();
     private final AtomicLong greetings = new AtomicLong();
     private final FileRequests requests = new FileRequests(this::send);
@@ -98,6 +106,13 @@ public final class Agent implements AutoCloseable {
         this.state = state;
         this.listener = listener;
         this.claims = new ClaimSync(() -> node.get().id(), volumes, this::send, around.timer());
+        Path retained = state.logs();
+        LogArchive archive = retained == null ? null : new LogArchive(retained, around.clock());
+        this.retention =
+                Optional.ofNullable(archive)
+                        .map(each ->
+                                new LogRetention(
+                                        each, this::servicesWithTasks, this::send, around.timer()));
         this.tasks =
                 new TaskTable(
                         executor,
@@ -109,6 +124,7 @@ public final class Agent implements AutoCloseable {
                                 ? TaskFiles.NONE
                                 : new MemoryFiles(state.files(), requests),
                         claims,
+                        retention.isPresent() ? retention.get() : LogKeeper.NONE,
                         around.timer(),
                         around.clock());
         // a generator is for one thread at a time
@@ -126,11 +142,16 @@ public final class Agent implements AutoCloseable {
                         state.managers(),
                         around.random(),
                         around.pauses());
-        this.logs = new LogSubscriptions(tasks, session);
+        this.logs = new LogSubscriptions(new NodeLogs(tasks, archive), session);
+    }
+
+    private Set<ServiceId> servicesWithTasks() {
+        return tasks.services();
     }
 
     /// Restores the tasks of the journal, then starts connecting.
     public void start() {
+        retention.ifPresent(LogRetention::start);
         tasks.restore();
         if (listener.origin() == SessionMessage.Origin.ORIGINAL) {
             tasks.proceed();
@@ -179,6 +200,7 @@ public final class Agent implements AutoCloseable {
 
     /// Stops and forgets all tasks: the node leaves the cluster.
     public void forgetTasks() {
+        retention.ifPresent(LogRetention::close);
         tasks.apply(new Assignments(true, List.of(), List.of(), List.of()));
     }
 
@@ -210,6 +232,7 @@ public final class Agent implements AutoCloseable {
         standby.clear();
         logs.close();
         tasks.close();
+        retention.ifPresent(LogRetention::close);
         claims.close();
     }
 
@@ -239,6 +262,7 @@ public final class Agent implements AutoCloseable {
         @Override
         public void connected(SessionMessage.Welcome welcome) {
             claims.connected();
+            retention.ifPresent(LogRetention::connected);
             tasks.proceed();
             listener.connected(welcome);
             listener.roleWanted(welcome.role());
@@ -268,6 +292,8 @@ public final class Agent implements AutoCloseable {
                 case LogMessage.LogSubscribe spec -> logs.subscribe(spec);
                 case LogMessage.LogUnsubscribe(var number) -> logs.unsubscribe(number);
                 case LogMessage.LogWindow(var number, var limit) -> logs.limit(number, limit);
+                case LogMessage.DiscardLogs(var service) ->
+                        retention.ifPresent(each -> each.discard(service));
                 case TaskMessage.FileReply reply -> requests.received(reply);
                 case VolumeMessage.VolumeClaims reply -> claims.received(reply);
                 case VolumeMessage.ListVolumes request -> claims.answer(request);

@@ -14,11 +14,13 @@ import org.jspecify.annotations.Nullable;
 /// @param managers the last known addresses of the managers
 /// @param saveManagers stores these addresses; must not block
 /// @param files holds secrets and configs of running tasks; null = tasks that need them cannot run
+/// @param logs the directory for the logs of removed tasks; null = they are not retained
 public record AgentState(
         TaskJournal tasks,
         List<ManagerAddress> managers,
         Consumer<List<ManagerAddress>> saveManagers,
-        @Nullable Path files) {
+        @Nullable Path files,
+        @Nullable Path logs) {
     public AgentState {
         managers = List.copyOf(managers);
     }
@@ -34,11 +36,15 @@ public record AgentState(
             managers = known;
             journal.managers(known);
         }
-        return new AgentState(journal, managers, journal::managers, files);
+        return new AgentState(journal, managers, journal::managers, files, null);
+    }
+
+    public AgentState withLogs(Path directory) {
+        return new AgentState(tasks, managers, saveManagers, files, directory);
     }
 
     /// State that is not persisted, for simulated nodes.
     public static AgentState forgetful(List<ManagerAddress> managers) {
-        return new AgentState(TaskJournal.NONE, managers, _ -> {}, null);
+        return new AgentState(TaskJournal.NONE, managers, _ -> {}, null, null);
     }
 }

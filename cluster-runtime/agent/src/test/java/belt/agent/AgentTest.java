@@ -52,7 +52,11 @@ class AgentTest {
                     executor,
                     null,
                     new AgentState(
-                            TaskJournal.NONE, List.of(FakeManagers.manager(1)), _ -> {}, files),
+                            TaskJournal.NONE,
+                            List.of(FakeManagers.manager(1)),
+                            _ -> {},
+                            files,
+                            null),
                     new AgentListener() {
                         @Override
                         public void roleWanted(Role role) {
@@ -189,7 +193,8 @@ class AgentTest {
                                 true,
                                 false,
                                 null,
-                                -1));
+                                -1,
+                                null));
 
         List<Message> got = managers.latest().received;
         Wait.until("end", () -> got.getLast() instanceof LogMessage.LogEnd);

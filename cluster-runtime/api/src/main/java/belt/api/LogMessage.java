@@ -1,6 +1,7 @@
 package belt.api;
 
 import belt.core.Bytes;
+import belt.model.ServiceId;
 import belt.model.TaskId;
 import java.time.Instant;
 import java.util.List;
@@ -13,6 +14,7 @@ public sealed interface LogMessage extends Message {
     /// @param subscription a number of the leader's choice
     /// @param since null = from the beginning
     /// @param tail lines from the end; -1 = all
+    /// @param retained null to send only the logs of `tasks`
     record LogSubscribe(
             long subscription,
             List<TaskId> tasks,
@@ -21,12 +23,30 @@ public sealed interface LogMessage extends Message {
             boolean stderr,
             boolean timestamps,
             @Nullable Instant since,
-            long tail)
+            long tail,
+            @Nullable Retained retained)
             implements LogMessage {
         public LogSubscribe {
             tasks = List.copyOf(tasks);
         }
     }
+
+    /// One node's part of a {@link belt.model.RetainedLogs}. Its `until` also applies to the subscription's tasks.
+    record Retained(ServiceId service, @Nullable Instant until, long tail, List<TaskId> except) {
+        public Retained {
+            except = List.copyOf(except);
+        }
+    }
+
+    /// ↑ All services of which the node has tasks or retained logs. Sent at the start of a session, and after a change.
+    record LogInventory(List<ServiceId> services) implements LogMessage {
+        public LogInventory {
+            services = List.copyOf(services);
+        }
+    }
+
+    /// ↓ The service was removed: delete its retained logs, and retain no more.
+    record DiscardLogs(ServiceId service) implements LogMessage {}
 
     /// ↓ Ends the subscription.
     record LogUnsubscribe(long subscription) implements LogMessage {}
@@ -38,7 +58,9 @@ public sealed interface LogMessage extends Message {
     /// ↑ A piece of a task's log.
     ///
     /// @param stream 1 = stdout, 2 = stderr
-    record LogChunk(long subscription, TaskId task, int stream, Bytes data) implements LogMessage {
+    /// @param slot the task's; null unless the subscription includes retained logs
+    record LogChunk(long subscription, TaskId task, int stream, Bytes data, @Nullable Long slot)
+            implements LogMessage {
         /// Covers the labels that the leader adds to a line. This number is part of the protocol.
         private static final int OVERHEAD_BYTES = 200;
 

@@ -42,6 +42,8 @@ public final class MessageCodec {
                     entry(25, LogMessage.LogChunk.class),
                     entry(26, LogMessage.LogEnd.class),
                     entry(76, LogMessage.LogWindow.class),
+                    entry(104, LogMessage.LogInventory.class),
+                    entry(105, LogMessage.DiscardLogs.class),
                     entry(27, JoinMessage.JoinWaiting.class),
                     entry(28, TaskMessage.FileRequest.class),
                     entry(29, TaskMessage.FileReply.class),

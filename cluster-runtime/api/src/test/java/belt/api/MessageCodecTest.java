@@ -2,6 +2,7 @@ package belt.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import belt.core.Bytes;
 import belt.core.Secret;
 import belt.model.Availability;
 import belt.model.ServiceId;
@@ -18,6 +19,7 @@ class MessageCodecTest {
         for (Message message :
                 List.<Message>of(
                         new JoinMessage.RootRequest(),
+                        new LogMessage.LogChunk(1, new TaskId("t"), 1, Bytes.empty(), 0L),
                         new JoinMessage.JoinRequest(
                                 1,
                                 1,

@@ -7,17 +7,28 @@ import java.io.InputStream;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// The logs of services, tasks and a node's daemons.
 public final class LogClient {
-    /// The part of a log to read.
+    /// The part of a log to read. A stream can have more lines than `tail` and `until` select: only its reader sees all nodes.
     ///
-    /// @param tail the number of lines from the end of each task's log; negative for all
+    /// @param tail the number of last lines of each replica; negative for all
     /// @param since null to start at the beginning
-    public record Query(long tail, boolean follow, @Nullable Instant since, boolean timestamps) {}
+    /// @param until null for no limit
+    public record Query(
+            long tail,
+            boolean follow,
+            @Nullable Instant since,
+            @Nullable Instant until,
+            boolean timestamps) {
+        public Query(long tail, boolean follow, @Nullable Instant since, boolean timestamps) {
+            this(tail, follow, since, null, timestamps);
+        }
+    }
 
     private final ApiRequests api;
 
@@ -32,14 +43,14 @@ public final class LogClient {
     public InputStream unit(String unit, long tail, boolean follow) {
         var query = new LinkedHashMap<String, String>();
         query.put("unit", unit);
-        query.put("tail", tail < 0 ? "all" : Long.toString(tail));
+        query.put("tail", lines(tail));
         query.put("follow", follow ? "1" : "0");
         return api.stream("/belt/v1/logs" + query(query));
     }
 
-    /// The output of a service's tasks.
+    /// The output of a service's tasks. With timestamps, it includes what the nodes have retained of deleted tasks.
     public LogStream service(String id, Query wanted) {
-        return logs(servicePath(id), wanted);
+        return open(serviceTarget(id, wanted), wanted);
     }
 
     /// The output of services one after another, requested in one round trip. The query must not follow.
@@ -47,14 +58,21 @@ public final class LogClient {
     /// @param reader receives a function for each service in turn, which opens its log
     public void services(List<String> ids, Query wanted, Consumer<Supplier<LogStream>> reader) {
         api.streams(
-                ids.stream().map(id -> target(servicePath(id), wanted)).toList(),
+                ids.stream().map(id -> serviceTarget(id, wanted)).toList(),
                 stream ->
                         reader.accept(() ->
                                 new LogStream(stream.get(), api.place(), wanted.timestamps())));
     }
 
-    private static String servicePath(String id) {
-        return "/services/" + word(id) + "/logs";
+    private static String serviceTarget(String id, Query wanted) {
+        Map<String, String> query = parameters(wanted);
+        if (wanted.timestamps() && wanted.tail() != 0) {
+            query.put("retained", lines(wanted.tail()));
+            if (wanted.until() != null) {
+                query.put("until", wanted.until().toString());
+            }
+        }
+        return "/services/" + word(id) + "/logs" + query(query);
     }
 
     /// The output of a task.
@@ -65,20 +83,26 @@ public final class LogClient {
     }
 
     public LogStream task(String id, Query wanted) {
-        return logs("/tasks/" + word(id) + "/logs", wanted);
+        return open("/tasks/" + word(id) + "/logs" + query(parameters(wanted)), wanted);
     }
 
-    private LogStream logs(String path, Query wanted) {
-        return new LogStream(api.stream(target(path, wanted)), api.place(), wanted.timestamps());
+    private LogStream open(String target, Query wanted) {
+        return new LogStream(api.stream(target), api.place(), wanted.timestamps());
     }
 
-    private static String target(String path, Query wanted) {
+    private static String lines(long tail) {
+        return tail < 0 ? "all" : Long.toString(tail);
+    }
+
+    private static Map<String, String> parameters(Query wanted) {
         var query = new LinkedHashMap<String, String>();
         query.put("details", "1");
         query.put("stdout", "1");
         query.put("stderr", "1");
         query.put("follow", wanted.follow() ? "1" : "0");
-        query.put("tail", wanted.tail() < 0 ? "all" : Long.toString(wanted.tail()));
+        // This parameter counts back from the end of the log, not from `until`.
+        boolean endsEarly = wanted.until() != null && !wanted.follow() && wanted.tail() != 0;
+        query.put("tail", lines(endsEarly ? -1 : wanted.tail()));
         query.put("framed", "1");
         if (wanted.timestamps()) {
             query.put("timestamps", "1");
@@ -86,6 +110,6 @@ public final class LogClient {
         if (wanted.since() != null) {
             query.put("since", wanted.since().toString());
         }
-        return path + query(query);
+        return query;
     }
 }

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /// The output of tasks, as it arrives: the Docker API's multiplexed stream, one frame per line (8 bytes head: stream,
 /// three zeros, length; then the attributes of the task, a space, and the line). Close it to stop.
@@ -19,7 +20,9 @@ public final class LogStream implements AutoCloseable {
     ///
     /// @param error whether it was printed to stderr
     /// @param text without its line end; starts with its timestamp if timestamps were requested
-    public record Line(boolean error, String taskId, String nodeId, String text) {}
+    /// @param slot the task's; null unless the stream includes retained logs
+    public record Line(
+            boolean error, String taskId, String nodeId, @Nullable Long slot, String text) {}
 
     /// Why a log is incomplete.
     ///
@@ -40,6 +43,7 @@ public final class LogStream implements AutoCloseable {
     private String failure = "";
     private String lastAttributes = "";
     private Map<String, String> details = Map.of();
+    private @Nullable Long slot;
 
     LogStream(InputStream in, String place, boolean timestamps) {
         this.timestamps = timestamps;
@@ -113,12 +117,15 @@ public final class LogStream implements AutoCloseable {
         if (!attributes.equals(lastAttributes)) {
             lastAttributes = attributes;
             details = details(attributes);
+            String number = details.getOrDefault("belt.slot", "");
+            slot = number.matches("\\d{1,18}") ? Long.valueOf(number) : null;
         }
         String words = details.isEmpty() ? line : space < 0 ? "" : line.substring(space + 1);
         return new Line(
                 error,
                 details.getOrDefault(PREFIX + "task.id", ""),
                 details.getOrDefault(PREFIX + "node.id", ""),
+                slot,
                 timestamp + words);
     }
 

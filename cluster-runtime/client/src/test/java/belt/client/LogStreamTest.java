@@ -33,7 +33,7 @@ class LogStreamTest {
     }
 
     private static LogStream.Line hello() {
-        return new LogStream.Line(false, "t1", "n1", "hello");
+        return new LogStream.Line(false, "t1", "n1", null, "hello");
     }
 
     private ScriptedNode node(Answer answer) throws Exception {

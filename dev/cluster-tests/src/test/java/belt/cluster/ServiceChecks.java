@@ -94,6 +94,46 @@ abstract class ServiceChecks {
     }
 
     @Test
+    void logsOutliveTheirTasksAndNodesButNotTheirService() throws Exception {
+        String create =
+                "docker service create -d --no-resolve-image --name runs --mode replicated-job --constraint node.hostname==node4"
+                        + " -e RUN=1 --entrypoint sh hello -c 'echo run $RUN'";
+        String logs = "belt logs --raw runs | xargs";
+        sh.ok(create);
+        sh.await(logs, "run 1");
+        String middle = sh.ok("date -u +%FT%T.%NZ");
+        for (int run = 2; run <= 8; run++) {
+            sh.await(
+                    "docker service ps --format '{{.CurrentState}}' runs | grep -vc Complete", "0");
+            sh.ok(
+                    "docker service update -d --no-resolve-image --env-add RUN="
+                            + run
+                            + (run == 2
+                                    ? " --constraint-rm node.hostname==node4 --constraint-add node.hostname==node3"
+                                    : "")
+                            + " runs");
+            sh.await(logs, ".*run " + run);
+        }
+        sh.await("on node4 ps -aq -f name=runs | wc -l", "0");
+
+        assertThat(sh.ok(logs)).isEqualTo("run 1 run 2 run 3 run 4 run 5 run 6 run 7 run 8");
+        assertThat(sh.ok("belt logs --raw --tail 2 runs | xargs")).isEqualTo("run 7 run 8");
+        assertThat(sh.ok("belt logs --tail 1 --until " + middle + " runs"))
+                .matches("runs\\.\\S+@node4    \\| run 1");
+        assertThat(sh.ok("docker service logs runs")).contains("run 8").doesNotContain("run 1");
+
+        String files =
+                "belt ssh node4 -- 'ls /var/lib/belt/agent/logs' | grep -c "
+                        + sh.ok("docker service inspect -f '{{.ID}}' runs");
+        assertThat(sh.ok(files)).isEqualTo("1");
+        sh.ok("docker service rm runs");
+        sh.await(files, "0");
+        sh.ok(create);
+        sh.await(logs, "run 1");
+        sh.ok("docker service rm runs");
+    }
+
+    @Test
     void scalingKeepsTheTasksSpread() throws Exception {
         createThree("scaled");
         sh.ok("docker service scale -d scaled=10");

@@ -10,7 +10,6 @@ import belt.cli.command.service.LogPrinter;
 import belt.client.ClusterClient;
 import belt.client.Read;
 import belt.client.ServiceSummary;
-import belt.operations.applications.project.DeployedProject;
 import java.util.List;
 
 /// `belt compose logs`.
@@ -44,11 +43,6 @@ final class ComposeLogs implements Command {
             manager = call.apis().manager().client();
             printer = options.printer(call, manager, call.io().out());
             services = project.services(call, manager);
-            if (options.query(call).tail() > 0) {
-                printer.hideTasks(
-                        DeployedProject.replaced(
-                                manager.tasks().samples(services, tasks), services));
-            }
             printer.prepare(services, tasks);
         }
         printer.printServices(services, () -> project.services(call, manager));

@@ -102,7 +102,8 @@ final class Foreground {
                         new LogClient.Query(-1, !finished.holds(), since, call.has(timestamps)),
                         !call.has(noPrefix),
                         call.io().out(),
-                        call.io().err())
+                        call.io().err(),
+                        call.io().clock())
                 .printServices(followed, finished);
         if (!aborts(call)) {
             return Exit.DONE;

@@ -5,7 +5,10 @@ import belt.cli.command.Opt;
 import belt.cli.command.TimeOption;
 import belt.client.ClusterClient;
 import belt.client.LogClient;
+import belt.core.BeltException;
+import belt.operations.workspace.invocation.RequestProblem;
 import java.io.PrintStream;
+import java.time.Instant;
 
 /// The options that all commands for task logs share.
 public final class LogOptions {
@@ -15,6 +18,9 @@ public final class LogOptions {
     private final Opt<String> since =
             Opt.text("--since", "TIME")
                     .help("show logs since a timestamp or a relative time such as 10m");
+    private final Opt<String> until =
+            Opt.text("--until", "TIME")
+                    .help("show logs up to a timestamp or a relative time such as 10m");
     private final Opt<Boolean> timestamps = Opt.flag("-t, --timestamps").help("show timestamps");
     private final Opt<Boolean> raw;
 
@@ -27,25 +33,38 @@ public final class LogOptions {
         tail =
                 Opt.text(tailNames, "N")
                         .orElse("all")
-                        .help("number of lines to show from the end of each task's log");
+                        .help("number of lines to show from the end of each replica's log");
         raw = Opt.flag(rawNames).help("do not prefix lines with the task name");
     }
 
     public Opt<?>[] all() {
-        return new Opt<?>[] {follow, tail, since, timestamps, raw};
+        return new Opt<?>[] {follow, tail, since, until, timestamps, raw};
     }
 
     public LogClient.Query query(Call call) {
         String lines = call.get(tail);
+        Instant now = call.io().clock().instant();
+        Instant start = TimeOption.find(call, since, now);
+        Instant end = TimeOption.find(call, until, now);
+        if (start != null && end != null && end.isBefore(start)) {
+            throw new BeltException.InvalidInput(
+                    RequestProblem.BAD_VALUE,
+                    "--until "
+                            + call.find(until).orElseThrow()
+                            + " is earlier than --since "
+                            + call.find(since).orElseThrow());
+        }
         return new LogClient.Query(
                 lines.equals("all") ? -1 : Numbers.count(lines),
-                call.has(follow),
-                TimeOption.find(call, since, call.io().clock().instant()),
+                call.has(follow) && (end == null || end.isAfter(now)),
+                start,
+                end,
                 call.has(timestamps));
     }
 
     /// @param err gets the containers' standard error
     public LogPrinter printer(Call call, ClusterClient client, PrintStream err) {
-        return new LogPrinter(client, query(call), !call.has(raw), call.io().out(), err);
+        return new LogPrinter(
+                client, query(call), !call.has(raw), call.io().out(), err, call.io().clock());
     }
 }

@@ -1,6 +1,7 @@
 package belt.cli.command.service;
 
 import belt.client.ClusterClient;
+import belt.client.LogStream;
 import belt.client.Read;
 import belt.client.ServiceSummary;
 import belt.client.TaskSummary;
@@ -10,6 +11,7 @@ import belt.operations.applications.service.TaskName;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /// The task names in front of log lines, for example `web.1.k2j5q0x8y1ab@node1`. Thread-safe.
 final class LogPrefixes {
@@ -25,6 +27,7 @@ final class LogPrefixes {
     private final Map<String, ServiceSummary> services = new HashMap<>();
     private final Map<String, String> hostnames = new HashMap<>();
     private final Map<String, Integer> lookupsLeft = new HashMap<>();
+    private int nodeLookups;
 
     LogPrefixes(ClusterClient client) {
         this.client = client;
@@ -38,6 +41,9 @@ final class LogPrefixes {
                         .filter(task -> services.containsKey(task.serviceId()))
                         .toList();
         var nodes = new NodeIndex(client);
+        if (client.hasRead(Read.NODES)) { // retained logs may be on any of them
+            nodes.all().forEach(node -> hostnames.put(node.id(), node.hostname()));
+        }
         nodes.read(tasks.stream().map(TaskSummary::nodeId).toList());
         for (TaskSummary task : tasks) {
             nodes.find(task.nodeId())
@@ -48,11 +54,54 @@ final class LogPrefixes {
         }
     }
 
-    synchronized String of(String taskId) {
-        if (!names.containsKey(taskId)) {
-            lookUp(taskId);
+    /// Finds the name of a line's task. The cluster may have deleted a task whose lines have a slot.
+    ///
+    /// @param service null if it is not known
+    synchronized void learn(LogStream.Line line, @Nullable ServiceSummary service) {
+        String taskId = line.taskId();
+        if (names.containsKey(taskId)) {
+            return;
         }
-        return names.computeIfAbsent(taskId, id -> TaskTable.id(id, false));
+        Long slot = line.slot();
+        if (slot == null || service == null) {
+            lookUp(taskId);
+        } else {
+            names.put(
+                    taskId,
+                    name(
+                            service.name(),
+                            slot > 0 ? slot.toString() : line.nodeId(),
+                            taskId,
+                            hostname(line.nodeId())));
+        }
+        names.putIfAbsent(taskId, TaskTable.id(taskId, false));
+    }
+
+    synchronized String of(String taskId) {
+        return names.getOrDefault(taskId, taskId);
+    }
+
+    private String hostname(String nodeId) {
+        if (!hostnames.containsKey(nodeId) && ++nodeLookups % LOOKUPS_PER_LISTING == 0) {
+            listNodes();
+        }
+        return hostnames.computeIfAbsent(
+                nodeId,
+                id -> {
+                    try {
+                        return client.nodes().require(id).hostname();
+                    } catch (BeltException.NotFound _) {
+                        return id;
+                    }
+                });
+    }
+
+    private void listNodes() {
+        client.nodes().list().forEach(node -> hostnames.put(node.id(), node.hostname()));
+    }
+
+    private static String name(String service, String slot, String taskId, String hostname) {
+        return "%s.%s.%s@%s".formatted(service, slot, TaskTable.id(taskId, false), hostname);
     }
 
     private void lookUp(String taskId) {
@@ -73,7 +122,7 @@ final class LogPrefixes {
 
     /// @return the number of the service's tasks
     private int addAll(String serviceId) {
-        client.nodes().list().forEach(node -> hostnames.put(node.id(), node.hostname()));
+        listNodes();
         List<TaskSummary> tasks = client.tasks().list(Map.of("service", List.of(serviceId)));
         tasks.stream().filter(task -> hostnames.containsKey(task.nodeId())).forEach(this::add);
         return tasks.size();
@@ -83,19 +132,11 @@ final class LogPrefixes {
         try {
             String service =
                     services.computeIfAbsent(task.serviceId(), client.services()::require).name();
-            String node =
-                    hostnames.computeIfAbsent(
-                            task.nodeId(), id -> client.nodes().require(id).hostname());
             names.put(
                     task.id(),
-                    "%s.%s.%s@%s"
-                            .formatted(
-                                    service,
-                                    TaskName.slotOf(task),
-                                    TaskTable.id(task.id(), false),
-                                    node));
+                    name(service, TaskName.slotOf(task), task.id(), hostname(task.nodeId())));
         } catch (BeltException.NotFound _) {
-            // Its service or node has been removed.
+            // Its service has been removed.
         }
     }
 }

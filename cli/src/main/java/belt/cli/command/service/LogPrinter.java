@@ -14,21 +14,22 @@ import belt.core.NameRanges;
 import belt.core.Outcome;
 import java.io.PrintStream;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorCompletionService;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
-/// Prints the logs of a task or of several services, each line with the name of its task.
+/// Prints the logs of a task or of several services in the order of time, each line with the name of its task.
 public final class LogPrinter {
     private static final Duration LIST_INTERVAL = Duration.ofSeconds(2);
 
@@ -37,7 +38,7 @@ public final class LogPrinter {
     private final boolean prefixed;
     private final PrintStream out;
     private final PrintStream err;
-    private final Set<String> hiddenTasks = ConcurrentHashMap.newKeySet();
+    private final InstantSource clock;
     private final LogPrefixes prefixes;
 
     public LogPrinter(
@@ -45,7 +46,9 @@ public final class LogPrinter {
             LogClient.Query query,
             boolean prefixed,
             PrintStream out,
-            PrintStream err) {
+            PrintStream err,
+            InstantSource clock) {
+        this.clock = clock;
         this.client = client;
         this.prefixes = new LogPrefixes(client);
         this.query = query;
@@ -54,12 +57,25 @@ public final class LogPrinter {
         this.err = err;
     }
 
-    public void hideTasks(Set<String> ids) {
-        hiddenTasks.addAll(ids);
+    /// A log to read.
+    ///
+    /// @param service null for the log of one task
+    private record Target(String id, @Nullable ServiceSummary service) {
+        static List<Target> of(List<ServiceSummary> services) {
+            return services.stream().map(each -> new Target(each.id(), each)).toList();
+        }
+
+        /// Older nodes send no slots, and apply a tail to each task.
+        String replicaOf(LogStream.Line line) {
+            if (service == null || line.slot() == null) {
+                return line.taskId();
+            }
+            return id + "." + (service.spec().mode().isPerNode() ? line.nodeId() : line.slot());
+        }
     }
 
-    public void printTask(String id) {
-        print(client.logs().task(id, query));
+    public void printTask(String id) throws InterruptedException {
+        print(new Target(id, null));
     }
 
     /// Looks up the names of tasks before their logs are printed.
@@ -71,8 +87,19 @@ public final class LogPrinter {
         }
     }
 
-    public void printService(ServiceSummary service) {
-        print(client.logs().service(service.id(), query));
+    public void printService(ServiceSummary service) throws InterruptedException {
+        print(new Target(service.id(), service));
+    }
+
+    private void print(Target target) throws InterruptedException {
+        List<Target> only = List.of(target);
+        merge(merge -> {
+            if (query.follow()) {
+                follow(only, () -> only, () -> false, merge);
+            } else {
+                read(target, open(target), merge);
+            }
+        });
     }
 
     /// @param later called repeatedly while following, so that new services appear too
@@ -92,24 +119,47 @@ public final class LogPrinter {
             Supplier<List<ServiceSummary>> later,
             Deadline.Condition finished)
             throws InterruptedException {
-        if (query.follow()) {
-            follow(services, later, finished);
-            return;
+        merge(merge -> {
+            if (query.follow()) {
+                follow(Target.of(services), () -> Target.of(later.get()), finished, merge);
+            } else {
+                readServices(Target.of(services), merge);
+            }
+        });
+    }
+
+    private interface Reading {
+        void addTo(LogMerge merge) throws InterruptedException;
+    }
+
+    private void merge(Reading reading) throws InterruptedException {
+        try (var merge = new LogMerge(query, clock.instant(), this::printLine)) {
+            try {
+                reading.addTo(merge);
+            } catch (BeltException e) {
+                merge.release();
+                throw e;
+            }
+            merge.release();
         }
+        if (Thread.interrupted()) {
+            throw new InterruptedException();
+        }
+    }
+
+    private void readServices(List<Target> targets, LogMerge merge) {
         var failures = new ArrayList<BeltException.OperationFailed>();
+        Iterator<Target> next = targets.iterator();
         client.logs()
                 .services(
-                        services.stream().map(ServiceSummary::id).toList(),
+                        targets.stream().map(Target::id).toList(),
                         withTimestamps(),
                         log -> {
                             try {
-                                printInOrder(
-                                        log.get(),
-                                        new LogBacklog(query.timestamps(), this::printLine));
+                                read(next.next(), log.get(), merge);
                             } catch (BeltException.OperationFailed e) {
-                                failures.add(
-                                        e); // an unavailable node must not hide the logs of other
-                                // services
+                                // An unavailable node must not hide the logs of other services.
+                                failures.add(e);
                             }
                         });
         if (!failures.isEmpty()) {
@@ -118,68 +168,71 @@ public final class LogPrinter {
     }
 
     private void follow(
-            List<ServiceSummary> first,
-            Supplier<List<ServiceSummary>> later,
-            Deadline.Condition finished)
+            List<Target> first,
+            Supplier<List<Target>> later,
+            Deadline.Condition finished,
+            LogMerge merge)
             throws InterruptedException {
         var streams = new HashMap<String, LogStream>();
-        var backlogs = new ArrayList<LogBacklog>();
-        // a result of true means that a stream has ended
-        var readers = new ExecutorCompletionService<Boolean>(Thread::startVirtualThread);
+        var threads = new ExecutorCompletionService<Boolean>(Thread::startVirtualThread);
         try {
             int ended = 0;
             boolean last;
             do {
-                last = finished.holds();
-                for (LogStream log : openNew(streams.isEmpty() ? first : later.get(), streams)) {
-                    var backlog = new LogBacklog(query.timestamps(), this::printLine);
-                    backlogs.add(backlog);
-                    var _ = readers.submit(() -> printInOrder(log, backlog), true);
+                last = finished.holds() || (isOver() && merge.isReleased());
+                boolean begins = streams.isEmpty();
+                for (Opened log : openNew(begins ? first : later.get(), streams)) {
+                    var _ = threads.submit(() -> read(log.target(), log.stream(), merge), true);
+                }
+                if (begins) {
                     var _ =
-                            readers.submit(() -> {
-                                backlog.releaseWhenQuiet();
-                                return false;
+                            threads.submit(() -> {
+                                merge.follow();
+                                return true;
                             });
                 }
-                Future<Boolean> reader =
-                        readers.poll(LIST_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
-                while (reader != null && !reader.get()) {
-                    reader = readers.poll(LIST_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
-                }
-                if (reader != null) {
+                Future<Boolean> done =
+                        threads.poll(LIST_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
+                if (done != null) {
+                    done.get();
                     ended++;
                 }
-            } while (!last && ended < streams.size() && !out.checkError());
+            } while (!last && ended < streams.size() && merge.isOpen());
         } catch (ExecutionException e) {
             throw e.getCause() instanceof RuntimeException cause
                     ? cause
                     : new IllegalStateException(e);
         } finally {
             streams.values().forEach(LogStream::close);
-            backlogs.forEach(LogBacklog::release);
         }
     }
 
+    private boolean isOver() {
+        Instant until = query.until();
+        return until != null && clock.instant().isAfter(until);
+    }
+
+    private record Opened(Target target, LogStream stream) {}
+
     /// Opens the logs that are not open yet, concurrently because each needs its own connection.
     ///
-    /// @param streams by service ID; receives the new ones even if another fails
-    private List<LogStream> openNew(List<ServiceSummary> services, Map<String, LogStream> streams)
+    /// @param streams by ID; receives the new ones even if another fails
+    private List<Opened> openNew(List<Target> targets, Map<String, LogStream> streams)
             throws InterruptedException {
-        List<Fanout.Job<LogStream>> jobs =
-                services.stream()
-                        .map(ServiceSummary::id)
-                        .filter(id -> !streams.containsKey(id))
-                        .map(id ->
+        List<Fanout.Job<Opened>> jobs =
+                targets.stream()
+                        .filter(target -> !streams.containsKey(target.id()))
+                        .map(target ->
                                 new Fanout.Job<>(
-                                        id, () -> client.logs().service(id, withTimestamps())))
+                                        target.id(), () -> new Opened(target, open(target))))
                         .toList();
-        var opened = new ArrayList<LogStream>();
+        var opened = new ArrayList<Opened>();
         var failures = new ArrayList<BeltException>();
-        for (Outcome<LogStream> outcome :
+        for (Outcome<Opened> outcome :
                 new Fanout(ClusterClient.MAX_CONCURRENT_REQUESTS).run(jobs)) {
             switch (outcome) {
                 case Outcome.Done(var id, var log) -> {
-                    streams.put(id, log);
+                    streams.put(id, log.stream());
                     opened.add(log);
                 }
                 case Outcome.Failed(_, var problem) -> failures.add(problem);
@@ -191,29 +244,24 @@ public final class LogPrinter {
         return opened;
     }
 
+    private LogStream open(Target target) {
+        return target.service() == null
+                ? client.logs().task(target.id(), withTimestamps())
+                : client.logs().service(target.id(), withTimestamps());
+    }
+
     private LogClient.Query withTimestamps() {
-        return new LogClient.Query(query.tail(), query.follow(), query.since(), true);
+        return new LogClient.Query(
+                query.tail(), query.follow(), query.since(), query.until(), true);
     }
 
-    private void printInOrder(LogStream log, LogBacklog backlog) {
-        try {
-            read(log, backlog::add);
-        } finally {
-            backlog.release();
-        }
-    }
-
-    private void print(LogStream log) {
-        read(log, this::printLine);
-    }
-
-    private void read(LogStream log, Consumer<LogStream.Line> consumer) {
+    private void read(Target target, LogStream log, LogMerge merge) {
         try (log) {
-            for (var line = log.next(); line.isPresent(); line = log.next()) {
-                consumer.accept(line.get());
-                if ((line.get().error() ? err : out).checkError()) {
-                    return; // the reader of a pipe has exited
+            for (var line = log.next(); line.isPresent() && merge.isOpen(); line = log.next()) {
+                if (prefixed) {
+                    prefixes.learn(line.get(), target.service());
                 }
+                merge.add(target.replicaOf(line.get()), line.get());
             }
         } catch (BeltException.OperationFailed e) {
             throw log.findGaps().map(gaps -> withNodeNames(gaps, e)).orElse(e);
@@ -241,13 +289,10 @@ public final class LogPrinter {
         return others.isEmpty() ? named : named.withDetail(others);
     }
 
-    private void printLine(LogStream.Line line) {
-        if (hiddenTasks.contains(line.taskId())) {
-            return;
-        }
-        String prefix = prefixed ? prefixes.of(line.taskId()) + "    | " : "";
-        PrintStream to = line.error() ? err : out;
-        to.println(prefix + line.text());
-        to.flush();
+    /// @return false if the reader of a pipe has exited
+    private boolean printLine(String taskId, boolean error, String text) {
+        PrintStream to = error ? err : out;
+        to.println(prefixed ? prefixes.of(taskId) + "    | " + text : text);
+        return !to.checkError();
     }
 }

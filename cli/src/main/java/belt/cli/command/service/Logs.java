@@ -56,9 +56,11 @@ final class Logs implements Command {
         LogClient.Query query = options.query(call);
         Optional<String> own = call.has(beltd) ? Optional.of("beltd") : call.find(unit);
         if (own.isPresent()) {
-            if (query.since() != null) {
+            if (query.since() != null || query.until() != null) {
                 throw new BeltException.InvalidInput(
-                        RequestProblem.BAD_VALUE, "--since cannot be used with --unit; use --tail");
+                        RequestProblem.BAD_VALUE,
+                        (query.since() != null ? "--since" : "--until")
+                                + " cannot be used with --unit; use --tail");
             }
             return new UnitLog(call, own.get(), query.tail(), query.follow())
                     .print(call.argument(0));

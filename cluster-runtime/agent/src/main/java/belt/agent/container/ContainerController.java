@@ -559,6 +559,11 @@ final class ContainerController implements Controller, ContainerWatch.Watcher {
     }
 
     @Override
+    public boolean ownsLog() throws InterruptedException {
+        return engine.find(work.name()).isPresent();
+    }
+
+    @Override
     public void logs(LogQuery query, LogQuery.Sink sink) throws InterruptedException {
         // a task that was rejected before it had a container has written nothing
         Optional<ContainerState> container =

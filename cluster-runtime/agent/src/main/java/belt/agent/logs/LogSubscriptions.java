@@ -1,8 +1,7 @@
 package belt.agent.logs;
 
 import belt.agent.session.Session;
-import belt.agent.task.Controller;
-import belt.agent.task.TaskTable;
+import belt.api.LogMessage;
 import belt.api.LogMessage.LogChunk;
 import belt.api.LogMessage.LogEnd;
 import belt.api.LogMessage.LogSubscribe;
@@ -15,11 +14,12 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.locks.ReentrantLock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Reads tasks' logs for the leader, with one virtual thread per task and subscription. Each chunk is one line as the
+/// Reads tasks' logs for the leader, with one virtual thread per task and subscription, and one for the retained logs. Each chunk is one line as the
 /// engine gave it, with its newline; only lines longer than 16 KiB are split.
 public final class LogSubscriptions implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(LogSubscriptions.class);
@@ -27,13 +27,13 @@ public final class LogSubscriptions implements AutoCloseable {
     private static final int LAGGING_STREAMS = 4;
 
     private final BacklogSlots slots = new BacklogSlots(LAGGING_STREAMS);
-    private final TaskTable tasks;
+    private final NodeLogs logs;
     private final Session session;
     private final ReentrantLock lock = new ReentrantLock();
     private final Map<Long, Reading> open = new HashMap<>();
 
-    public LogSubscriptions(TaskTable tasks, Session session) {
-        this.tasks = tasks;
+    public LogSubscriptions(NodeLogs logs, Session session) {
+        this.logs = logs;
         this.session = session;
     }
 
@@ -99,6 +99,12 @@ public final class LogSubscriptions implements AutoCloseable {
         }
     }
 
+    /// The work of one thread of a subscription.
+    private interface Part {
+        /// @return the error; empty if all was sent
+        String send() throws InterruptedException;
+    }
+
     private final class Reading {
         private final LogSubscribe spec;
         private final SendWindow window = new SendWindow();
@@ -112,18 +118,24 @@ public final class LogSubscriptions implements AutoCloseable {
         }
 
         void begin() {
-            if (spec.tasks().isEmpty()) {
+            var parts = new ArrayList<Part>();
+            spec.tasks().forEach(task -> parts.add(() -> read(task)));
+            LogMessage.Retained retained = spec.retained();
+            if (retained != null) {
+                parts.add(() -> read(retained));
+            }
+            if (parts.isEmpty()) {
                 finish();
                 return;
             }
             guard.lock();
             try {
-                left = spec.tasks().size();
-                for (TaskId task : spec.tasks()) {
-                    Thread thread =
-                            Thread.ofVirtual().name("log " + task).unstarted(() -> read(task));
-                    threads.add(thread);
-                    thread.start();
+                left = parts.size();
+                for (Part part : parts) {
+                    threads.add(
+                            Thread.ofVirtual()
+                                    .name("log " + spec.subscription())
+                                    .start(() -> run(part)));
                 }
             } finally {
                 guard.unlock();
@@ -139,49 +151,86 @@ public final class LogSubscriptions implements AutoCloseable {
             }
         }
 
-        private void read(TaskId task) {
-            String error = "";
+        private void run(Part part) {
             try {
-                Controller controller = tasks.findController(task).orElse(null);
-                if (controller == null) {
-                    error = "task " + task + " is not on this node";
-                } else if (controller.hasTerminal() && !spec.timestamps()) {
-                    // A stream that takes turns needs timestamps, and some would stay in the text.
-                    controller.logs(query(), (stream, data) -> send(task, stream, data));
-                } else {
-                    new TaskLogStream(
-                                    query(),
-                                    window,
-                                    slots,
-                                    InstantSource.system(),
-                                    (stream, data) -> send(task, stream, data))
-                            .copy(controller::logs);
-                }
-            } catch (BeltException e) {
-                error = "task " + task + ": " + e.getMessage();
+                ended(part.send());
             } catch (InterruptedException e) {
-                LOG.debug("log subscription of task {} closed", task);
-                return;
+                LOG.debug("log subscription {} closed", spec.subscription());
             }
-            ended(error);
         }
 
-        private LogQuery query() {
+        private String read(TaskId task) throws InterruptedException {
+            NodeLogs.Log log = logs.find(task).orElse(null);
+            if (log == null) {
+                return "task " + task + " is not on this node";
+            }
+            LogMessage.Retained retained = spec.retained();
+            // Without an end time, the engine finds the last lines itself.
+            LogRange range =
+                    retained == null || retained.until() == null
+                            ? new LogRange(null, -1, sinkOf(log))
+                            : new LogRange(retained.until(), retained.tail(), sinkOf(log));
+            try {
+                range.copy(sink -> copy(log, query(spec.follow(), spec.tail()), sink));
+                return "";
+            } catch (BeltException e) {
+                return "task " + task + ": " + e.getMessage();
+            }
+        }
+
+        private String read(LogMessage.Retained wanted) throws InterruptedException {
+            List<NodeLogs.Log> retained = logs.retained(wanted, spec.since());
+            var tails = new HashMap<Long, SlotTail>();
+            retained.forEach(
+                    log -> tails.put(log.slot(), new SlotTail(wanted.until(), wanted.tail())));
+            LogQuery all = query(false, -1);
+            for (NodeLogs.Log log : logs.current(wanted)) {
+                SlotTail tail = tails.get(log.slot());
+                if (tail != null) {
+                    tail.count(log, all);
+                }
+            }
+            String error = "";
+            for (NodeLogs.Log log : retained) {
+                SlotTail tail = Objects.requireNonNull(tails.get(log.slot()));
+                try {
+                    if (tail.needs(log)) {
+                        tail.copy(sink -> copy(log, all, sink), sinkOf(log));
+                    }
+                } catch (BeltException e) { // one damaged log must not hide the others
+                    error = "task " + log.task() + ": " + e.getMessage();
+                }
+            }
+            return error;
+        }
+
+        private void copy(NodeLogs.Log log, LogQuery query, LogQuery.Sink sink)
+                throws InterruptedException {
+            // Only an engine's streams have to take turns. That needs timestamps, and some would
+            // stay in the text of a terminal.
+            if (log.isArchived() || (log.terminal() && !query.timestamps())) {
+                log.source().read(query, sink);
+            } else {
+                new TaskLogStream(query, window, slots, InstantSource.system(), sink)
+                        .copy(log.source());
+            }
+        }
+
+        private LogQuery query(boolean follow, long tail) {
             return new LogQuery(
-                    spec.follow(),
-                    spec.stdout(),
-                    spec.stderr(),
-                    spec.timestamps(),
-                    spec.since(),
-                    spec.tail());
+                    follow, spec.stdout(), spec.stderr(), spec.timestamps(), spec.since(), tail);
         }
 
-        private void send(TaskId task, int stream, byte[] data) throws InterruptedException {
-            var chunk = new LogChunk(spec.subscription(), task, stream, Bytes.of(data));
-            window.acquire(chunk.cost());
-            if (!session.sendMuch(chunk)) {
-                throw new InterruptedException("the session is gone");
-            }
+        private LogQuery.Sink sinkOf(NodeLogs.Log log) {
+            Long slot = spec.retained() == null ? null : log.slot();
+            return (stream, data) -> {
+                var chunk =
+                        new LogChunk(spec.subscription(), log.task(), stream, Bytes.of(data), slot);
+                window.acquire(chunk.cost());
+                if (!session.sendMuch(chunk)) {
+                    throw new InterruptedException("the session is gone");
+                }
+            };
         }
 
         private void ended(String error) {

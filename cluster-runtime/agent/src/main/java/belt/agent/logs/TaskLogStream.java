@@ -3,29 +3,26 @@ package belt.agent.logs;
 import belt.core.BeltException;
 import belt.engine.EngineProblem;
 import belt.engine.LogQuery;
-import java.nio.charset.StandardCharsets;
+import belt.model.LineTimestamp;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Arrays;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// Copies one task's log for one subscription. If it lags and gets no slot, it closes the engine's stream, and later continues at the same
 /// line, which it finds by its timestamp. For one thread.
 final class TaskLogStream {
     private static final int CHECK_BYTES = 64 << 10;
-    private static final int MAX_STAMP_LENGTH = 35;
-    private static final Pattern STAMP =
-            Pattern.compile("\\d{4}-\\d\\d-\\d\\dT[\\d:.]+(Z|[+-][\\d:]+) ");
+
     private static final Duration STALL = Duration.ofMillis(500);
 
     /// A line of this age comes from a backlog.
     private static final Duration LAG = Duration.ofSeconds(2);
 
     /// The lines of stdout and stderr are not exactly in the order of their timestamps.
-    private static final Duration DISORDER = Duration.ofSeconds(1);
+    static final Duration DISORDER = Duration.ofSeconds(1);
 
     /// A task's log.
     interface Source {
@@ -42,7 +39,7 @@ final class TaskLogStream {
     private final LogQuery.Sink out;
 
     /// The timestamp of the current line, and how many lines before it have the same one.
-    private String stamp = "";
+    private Instant stamp = Instant.MIN;
 
     private int repeats;
     private int uncheckedBytes;
@@ -80,7 +77,7 @@ final class TaskLogStream {
                 return;
             } catch (Suspended _) {
                 skips = repeats;
-                query = query(Instant.parse(stamp).minus(DISORDER), -1);
+                query = query(stamp.minus(DISORDER), -1);
             } finally {
                 slots.release(this);
             }
@@ -94,7 +91,9 @@ final class TaskLogStream {
     }
 
     private void receive(int stream, byte[] data) throws InterruptedException {
-        String own = stampOf(data);
+        // The continuation of a terminal's long line has no timestamp.
+        Optional<LineTimestamp> found = LineTimestamp.find(data);
+        Instant own = found.map(LineTimestamp::time).orElse(Instant.MIN);
         if (skips >= 0) {
             if (isSent(own)) {
                 return;
@@ -106,14 +105,14 @@ final class TaskLogStream {
             repeats = own.equals(stamp) ? repeats + 1 : 0;
         }
         stamp = own;
-        if (own.isEmpty()) {
+        if (found.isEmpty()) {
             out.line(stream, data);
             return;
         }
         uncheckedBytes += data.length;
         if (uncheckedBytes > CHECK_BYTES) {
             uncheckedBytes = 0;
-            if (Instant.parse(own).plus(LAG).isBefore(clock.instant())) {
+            if (own.plus(LAG).isBefore(clock.instant())) {
                 keepSlot(false);
             }
         }
@@ -124,32 +123,20 @@ final class TaskLogStream {
                 stream,
                 wanted.timestamps()
                         ? data
-                        : Arrays.copyOfRange(data, own.length() + 1, data.length));
+                        : Arrays.copyOfRange(data, found.get().length(), data.length));
     }
 
     /// The search also ends at a much later line, because the log may have been rotated.
-    private boolean isSent(String own) {
+    private boolean isSent(Instant own) {
         if (own.equals(stamp)) {
             return skips-- > 0;
         }
-        return own.isEmpty() || !Instant.parse(own).isAfter(Instant.parse(stamp).plus(DISORDER));
+        return !own.isAfter(stamp.plus(DISORDER));
     }
 
     private void keepSlot(boolean stalled) throws Suspended {
         if (!slots.keep(this, stalled)) {
             throw new Suspended();
         }
-    }
-
-    /// Empty for the continuation of a terminal's long line.
-    private static String stampOf(byte[] data) {
-        var start =
-                new String(
-                        data,
-                        0,
-                        Math.min(data.length, MAX_STAMP_LENGTH + 1),
-                        StandardCharsets.ISO_8859_1);
-        Matcher stamp = STAMP.matcher(start);
-        return stamp.lookingAt() ? start.substring(0, stamp.end() - 1) : "";
     }
 }

@@ -44,6 +44,11 @@ public interface Controller {
         return false;
     }
 
+    /// Whether {@link #remove} would delete its log. A task that has passed on its container has passed on the log too.
+    default boolean ownsLog() throws InterruptedException {
+        return true;
+    }
+
     /// Reads its log until the end, or with `follow` until the task has ended.
     void logs(LogQuery query, LogQuery.Sink sink) throws InterruptedException;
 }

@@ -42,7 +42,8 @@ final class TaskRunner {
             InstantSource clock,
             StoppingTasks stopping,
             VolumeGate volumes,
-            PrivatePorts ports) {}
+            PrivatePorts ports,
+            LogKeeper logs) {}
 
     private final TaskWork work;
     private final @Nullable Controller controller;
@@ -54,6 +55,7 @@ final class TaskRunner {
     private TaskState desired;
     private boolean removing;
     private volatile boolean stoppedForRemoval;
+    private volatile boolean logKept;
     private boolean watching;
     private boolean closed;
     private @Nullable Thread worker;
@@ -314,6 +316,9 @@ final class TaskRunner {
                 stoppedForRemoval = true;
                 around.ports().release(work.id());
                 around.stopping().remove(work);
+                if (!logKept) {
+                    logKept = around.logs().keep(findLog().orElseThrow());
+                }
                 controller.remove();
                 forgetFiles();
                 around.journal().removed(work.id());
@@ -511,6 +516,18 @@ final class TaskRunner {
         }
         around.timer().after(RETRY, this::begin);
         return false;
+    }
+
+    Optional<HeldLog> findLog() {
+        lock.lock();
+        try {
+            String id = status.containerId().isEmpty() ? work.id().value() : status.containerId();
+            return controller()
+                    .map(each ->
+                            new HeldLog(work, id, removing || status.state().terminal(), each));
+        } finally {
+            lock.unlock();
+        }
     }
 
     Optional<RunningTask> findRunning() {

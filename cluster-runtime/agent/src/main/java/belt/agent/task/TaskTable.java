@@ -23,6 +23,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -60,6 +61,7 @@ public final class TaskTable implements AutoCloseable {
             TaskJournal journal,
             TaskFiles files,
             VolumeCheck volumes,
+            LogKeeper logs,
             Timer timer,
             InstantSource clock) {
         this.executor = executor;
@@ -84,7 +86,8 @@ public final class TaskTable implements AutoCloseable {
                         clock,
                         new StoppingTasks(StoppingTasks.TIMEOUT),
                         new VolumeGate(volumes, executor, this::allRunners),
-                        ports);
+                        ports,
+                        logs);
     }
 
     /// Lets the restored tasks continue. Has no effect on those that already do.
@@ -144,6 +147,7 @@ public final class TaskTable implements AutoCloseable {
         } finally {
             lock.unlock();
         }
+        around.logs().tasksChanged();
         begun.forEach(TaskRunner::begin);
         if (news.full()) {
             sweep();
@@ -186,14 +190,28 @@ public final class TaskTable implements AutoCloseable {
                 .findFirst();
     }
 
-    /// The controller of a task on this node, for its log.
-    public Optional<Controller> findController(TaskId id) {
+    public Optional<HeldLog> findLog(TaskId id) {
         lock.lock();
         try {
-            return Optional.ofNullable(runners.get(id)).flatMap(TaskRunner::controller);
+            return Optional.ofNullable(runners.get(id)).flatMap(TaskRunner::findLog);
         } finally {
             lock.unlock();
         }
+    }
+
+    /// The logs of a service's tasks, including those being removed.
+    public List<HeldLog> logsOf(ServiceId service) {
+        return allRunners().stream()
+                .filter(runner -> runner.work().task().serviceId().equals(service))
+                .flatMap(runner -> runner.findLog().stream())
+                .toList();
+    }
+
+    /// The services that have tasks here, including those being removed.
+    public Set<ServiceId> services() {
+        return allRunners().stream()
+                .map(runner -> runner.work().task().serviceId())
+                .collect(Collectors.toSet());
     }
 
     /// The number of tasks on this node, including those being removed.
@@ -289,6 +307,7 @@ public final class TaskTable implements AutoCloseable {
         } finally {
             lock.unlock();
         }
+        around.logs().tasksChanged();
     }
 
     /// Checks the table for each leftover, since tasks may arrive during the sweep.

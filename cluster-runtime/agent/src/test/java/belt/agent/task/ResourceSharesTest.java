@@ -103,6 +103,7 @@ class ResourceSharesTest {
                         TaskJournal.NONE,
                         TaskFiles.NONE,
                         VolumeCheck.NONE,
+                        LogKeeper.NONE,
                         new FakeTimer(),
                         () -> Instant.EPOCH);
         var task = Specs.task("a", TaskState.RUNNING);

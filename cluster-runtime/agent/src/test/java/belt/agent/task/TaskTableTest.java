@@ -40,6 +40,7 @@ class TaskTableTest {
                 journal,
                 TaskFiles.NONE,
                 VolumeCheck.NONE,
+                LogKeeper.NONE,
                 timer,
                 () -> NOW);
     }

@@ -65,6 +65,7 @@ class VolumeGateTest {
                             return writers;
                         }
                     },
+                    LogKeeper.NONE,
                     new FakeTimer(),
                     () -> Instant.EPOCH);
 

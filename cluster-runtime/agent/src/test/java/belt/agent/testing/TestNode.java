@@ -2,6 +2,7 @@ package belt.agent.testing;
 
 import belt.agent.journal.FileJournal;
 import belt.agent.task.Executor;
+import belt.agent.task.LogKeeper;
 import belt.agent.task.TaskFiles;
 import belt.agent.task.TaskTable;
 import belt.agent.task.VolumeCheck;
@@ -46,6 +47,7 @@ public final class TestNode implements AutoCloseable {
                         journal,
                         files,
                         VolumeCheck.NONE,
+                        LogKeeper.NONE,
                         timer,
                         Clock.systemUTC());
         tasks.restore();
@@ -70,7 +72,7 @@ public final class TestNode implements AutoCloseable {
         tasks.apply(new Assignments(false, List.of(), List.of(), ids));
         Wait.until(
                 "removal of " + ids,
-                () -> ids.stream().allMatch(id -> tasks.findController(id).isEmpty()));
+                () -> ids.stream().allMatch(id -> tasks.findLog(id).isEmpty()));
     }
 
     public @Nullable TaskStatus status(String task) {
@@ -93,8 +95,9 @@ public final class TestNode implements AutoCloseable {
 
     public String log(String task, boolean follow, long tail) throws InterruptedException {
         var text = new StringBuilder();
-        tasks.findController(new TaskId(task))
+        tasks.findLog(new TaskId(task))
                 .orElseThrow()
+                .controller()
                 .logs(
                         new LogQuery(follow, true, true, false, null, tail),
                         (stream, data) ->

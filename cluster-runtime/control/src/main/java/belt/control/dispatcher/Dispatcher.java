@@ -20,6 +20,7 @@ import belt.model.ClusterRestore;
 import belt.model.ClusterSpec;
 import belt.model.Node;
 import belt.model.NodeId;
+import belt.model.ServiceId;
 import belt.model.Task;
 import belt.model.TaskId;
 import belt.model.TaskState;
@@ -341,7 +342,12 @@ public final class Dispatcher implements AutoCloseable {
                 case Change.OfNode(var before, var after) ->
                         managersChanged |= nodeChanged(before, after);
                 case Change.OfTask(var before, var after) -> ingress.taskChanged(before, after);
-                case Change.OfService _ -> ingress.serviceChanged();
+                case Change.OfService(var before, var after) -> {
+                    ingress.serviceChanged();
+                    if (before != null && after == null) {
+                        logs.discard(before.id());
+                    }
+                }
                 case Change.OfEverything _ -> resyncAll();
                 case Change.OfCluster(var before, var after) -> revokedChanged(before, after);
                 case Change.OfClaim claim -> requestReports(volumes.affectedBy(claim));
@@ -423,6 +429,7 @@ public final class Dispatcher implements AutoCloseable {
     private boolean nodeChanged(@Nullable Node before, @Nullable Node after) {
         if (after == null && before != null) {
             liveness.forget(before.id());
+            logs.nodeRemoved(before.id());
             sessions.removed(before.id());
             return before.manager() != null;
         }
@@ -450,7 +457,12 @@ public final class Dispatcher implements AutoCloseable {
                                         .equals(after.description().location())));
     }
 
+    private boolean exists(ServiceId service) {
+        return store.read(view -> view.service(service).isPresent());
+    }
+
     private void resyncAll() {
+        logs.discardUnless(this::exists);
         networks.open();
         store.read(view -> {
             sessions.all().forEach(session -> session.resync(view));
@@ -495,6 +507,8 @@ public final class Dispatcher implements AutoCloseable {
             case SessionMessage.Leaving _ -> liveness.leave(link.nodeId());
             case LogMessage.LogChunk chunk -> logs.chunk(link.nodeId(), chunk);
             case LogMessage.LogEnd end -> logs.end(link.nodeId(), end);
+            case LogMessage.LogInventory(var services) ->
+                    logs.reported(link.nodeId(), services, this::exists);
             case TaskMessage.FileRequest request -> link.send(files.answer(link.nodeId(), request));
             case VolumeMessage.VolumeReport report ->
                     volumes.receive(link.nodeId(), report).thenAccept(link::send);

@@ -1,10 +1,14 @@
 package belt.control.dispatcher;
 
 import belt.api.LogMessage;
+import belt.model.LogOrigin;
 import belt.model.NodeId;
+import belt.model.RetainedLogs;
+import belt.model.ServiceId;
 import belt.model.TaskId;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -12,6 +16,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntConsumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// Fetches tasks' logs from their nodes for readers. Chunks arrive on the dispatcher's thread and must be processed
@@ -21,18 +26,20 @@ public final class LogBroker {
     ///
     /// @param since null = from the beginning
     /// @param tail lines from the end of each task's log; -1 = all
+    /// @param retained null to read only the logs of the given tasks
     public record Request(
             boolean follow,
             boolean stdout,
             boolean stderr,
             boolean timestamps,
             @Nullable Instant since,
-            long tail) {}
+            long tail,
+            @Nullable RetainedLogs retained) {}
 
     /// Receives the chunks of a subscription.
     public interface Sink {
         /// A chunk of one task's log; `stream` 1 = stdout, 2 = stderr.
-        void chunk(NodeId node, TaskId task, int stream, byte[] data);
+        void chunk(LogOrigin origin, int stream, byte[] data);
 
         /// Calls `grant` once, as soon as the reader has caught up, with the number of bytes that may be in transit.
         void whenReady(IntConsumer grant);
@@ -56,6 +63,7 @@ public final class LogBroker {
 
     private final Map<NodeId, NodeLink> links = new ConcurrentHashMap<>();
     private final Map<Long, Subscription> subscriptions = new ConcurrentHashMap<>();
+    private final LogHolders holders = new LogHolders();
     private final AtomicLong numbers = new AtomicLong();
 
     /// Starts to fetch.
@@ -69,7 +77,12 @@ public final class LogBroker {
         var subscription = new Subscription(sink);
         subscription.missing.addAll(missing);
         var reachable = new HashMap<NodeId, NodeLink>();
-        for (NodeId node : tasks.keySet()) {
+        RetainedLogs retained = spec.retained();
+        var nodes = new HashSet<>(tasks.keySet());
+        if (retained != null) {
+            nodes.addAll(holders.nodesOf(retained.service()));
+        }
+        for (NodeId node : nodes) {
             NodeLink link = links.get(node);
             if (link == null) {
                 subscription.missing.add("node " + node + " is not available");
@@ -100,10 +113,40 @@ public final class LogBroker {
                             spec.stderr(),
                             spec.timestamps(),
                             spec.since(),
-                            spec.tail()));
+                            spec.tail(),
+                            retained == null ? null : partOf(node, retained)));
             link.send(new LogMessage.LogWindow(number, LogFlow.MIN_WINDOW));
         });
         return number;
+    }
+
+    private static LogMessage.Retained partOf(NodeId node, RetainedLogs all) {
+        return new LogMessage.Retained(
+                all.service(), all.until(), all.tail(), all.except().getOrDefault(node, List.of()));
+    }
+
+    /// Notes the services of which a node has logs, and lets it discard those that were removed.
+    void reported(NodeId node, List<ServiceId> services, Predicate<ServiceId> exists) {
+        holders.replace(node, services);
+        services.stream().filter(exists.negate()).forEach(this::discard);
+    }
+
+    /// Lets the nodes delete the logs of a removed service. A node without a session reports the service again when it returns.
+    void discard(ServiceId service) {
+        for (NodeId node : holders.remove(service)) {
+            NodeLink link = links.get(node);
+            if (link != null) {
+                link.send(new LogMessage.DiscardLogs(service));
+            }
+        }
+    }
+
+    void discardUnless(Predicate<ServiceId> exists) {
+        holders.services().stream().filter(exists.negate()).forEach(this::discard);
+    }
+
+    void nodeRemoved(NodeId node) {
+        holders.replace(node, List.of());
     }
 
     /// Cancels a subscription after its reader has disconnected.
@@ -135,7 +178,10 @@ public final class LogBroker {
     void chunk(NodeId node, LogMessage.LogChunk chunk) {
         Subscription subscription = subscriptions.get(chunk.subscription());
         if (subscription != null && subscription.open.contains(node)) {
-            subscription.sink.chunk(node, chunk.task(), chunk.stream(), chunk.data().toArray());
+            subscription.sink.chunk(
+                    new LogOrigin(node, chunk.task(), chunk.slot()),
+                    chunk.stream(),
+                    chunk.data().toArray());
             LogFlow flow = subscription.flows.get(node);
             if (flow != null && flow.receive(chunk.cost())) {
                 subscription.sink.whenReady(

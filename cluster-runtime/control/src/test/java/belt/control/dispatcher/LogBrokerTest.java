@@ -5,7 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import belt.api.LogMessage;
 import belt.api.Message;
 import belt.core.Bytes;
+import belt.model.LogOrigin;
 import belt.model.NodeId;
+import belt.model.RetainedLogs;
+import belt.model.ServiceId;
 import belt.model.TaskId;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,6 +21,7 @@ class LogBrokerTest {
     private static final TaskId TASK = new TaskId("t");
 
     private final List<Message> sent = new ArrayList<>();
+    private final List<List<String>> ends = new ArrayList<>();
     private final List<IntConsumer> grants = new ArrayList<>();
 
     private final class Peers implements NodeLink, LogBroker.Sink {
@@ -40,7 +44,7 @@ class LogBrokerTest {
         public void close() {}
 
         @Override
-        public void chunk(NodeId node, TaskId task, int stream, byte[] data) {}
+        public void chunk(LogOrigin origin, int stream, byte[] data) {}
 
         @Override
         public void whenReady(IntConsumer grant) {
@@ -48,7 +52,51 @@ class LogBrokerTest {
         }
 
         @Override
-        public void end(List<String> missing) {}
+        public void end(List<String> missing) {
+            ends.add(missing);
+        }
+    }
+
+    private void readRetained(LogBroker broker, ServiceId service) {
+        var retained = new RetainedLogs(service, null, -1, Map.of());
+        broker.open(
+                Map.of(),
+                List.of(),
+                new LogBroker.Request(false, true, true, true, null, -1, retained),
+                new Peers());
+    }
+
+    @Test
+    void asksOnlyTheNodesThatHaveLogsOfTheService() {
+        var web = new ServiceId("web");
+        var broker = new LogBroker();
+        broker.connected(new Peers());
+        broker.reported(NODE, List.of(web), _ -> true);
+
+        readRetained(broker, new ServiceId("db"));
+        assertThat(sent).isEmpty();
+        readRetained(broker, web);
+        assertThat(sent).hasAtLeastOneElementOfType(LogMessage.LogSubscribe.class);
+
+        broker.disconnected(NODE);
+        readRetained(broker, web);
+        assertThat(ends.getLast()).containsExactly("node n is not available");
+        broker.nodeRemoved(NODE);
+        readRetained(broker, web);
+        assertThat(ends.getLast()).isEmpty();
+    }
+
+    @Test
+    void aNodeThatMissedARemovalDiscardsTheLogsWhenItReturns() {
+        var web = new ServiceId("web");
+        var db = new ServiceId("db");
+        var broker = new LogBroker();
+        broker.connected(new Peers());
+
+        broker.reported(NODE, List.of(web, db), db::equals);
+        assertThat(sent).containsExactly(new LogMessage.DiscardLogs(web));
+        broker.discard(db);
+        assertThat(sent.getLast()).isEqualTo(new LogMessage.DiscardLogs(db));
     }
 
     @Test
@@ -59,9 +107,9 @@ class LogBrokerTest {
                 broker.open(
                         Map.of(NODE, List.of(TASK)),
                         List.of(),
-                        new LogBroker.Request(false, true, true, false, null, -1),
+                        new LogBroker.Request(false, true, true, false, null, -1, null),
                         new Peers());
-        var chunk = new LogMessage.LogChunk(number, TASK, 1, Bytes.of(new byte[800]));
+        var chunk = new LogMessage.LogChunk(number, TASK, 1, Bytes.of(new byte[800]), null);
         long limit = LogFlow.MIN_WINDOW;
         long used = 0;
         for (int round = 0; round < 3; round++) {

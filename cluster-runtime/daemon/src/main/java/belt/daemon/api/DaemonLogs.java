@@ -7,6 +7,7 @@ import belt.daemon.membership.ClusterNode;
 import belt.daemon.membership.LeaderRole;
 import belt.daemon.membership.ManagerRole;
 import belt.http.swarm.log.LogSource;
+import belt.model.LogOrigin;
 import belt.model.NodeId;
 import belt.model.TaskId;
 import java.io.IOException;
@@ -48,7 +49,8 @@ public final class DaemonLogs implements LogSource {
                         spec.stderr(),
                         spec.timestamps(),
                         spec.since(),
-                        spec.tail());
+                        spec.tail(),
+                        spec.retained());
         return broker.get()
                 .open(
                         tasks,
@@ -56,8 +58,8 @@ public final class DaemonLogs implements LogSource {
                         wanted,
                         new LogBroker.Sink() {
                             @Override
-                            public void chunk(NodeId from, TaskId task, int stream, byte[] data) {
-                                sink.chunk(from, task, stream, data);
+                            public void chunk(LogOrigin origin, int stream, byte[] data) {
+                                sink.chunk(origin, stream, data);
                             }
 
                             @Override

@@ -122,7 +122,8 @@ public final class WorkerRole implements AgentListener, AutoCloseable {
                                         .withConditions(runtime.conditions().current()),
                         runtime.executor(id),
                         runtime.agentVolumes().orElse(null),
-                        AgentState.of(journal, known, config.runDir().resolve("files")),
+                        AgentState.of(journal, known, config.runDir().resolve("files"))
+                                .withLogs(folder(config).resolve("logs")),
                         this,
                         new Agent.Surroundings(
                                 new StreamConnector(client, owner.identity(), clock, config.site()),
@@ -214,7 +215,7 @@ public final class WorkerRole implements AgentListener, AutoCloseable {
         }
         try (var files = Files.walk(folder)) {
             for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(file);
+                Files.deleteIfExists(file);
             }
         } catch (IOException e) {
             throw new BeltException.OperationFailed(

@@ -3,6 +3,7 @@ package belt.http.testkit;
 import belt.core.BeltException;
 import belt.core.ProblemCode;
 import belt.http.swarm.log.LogSource;
+import belt.model.LogOrigin;
 import belt.model.NodeId;
 import belt.model.TaskId;
 import java.io.IOException;
@@ -30,8 +31,8 @@ public final class FakeLogs implements LogSource {
             Map<NodeId, List<TaskId>> tasks, List<String> missing, Request spec, Sink sink) {
         tasks.forEach((node, ids) ->
                 ids.forEach(id -> {
-                    sink.chunk(node, id, 1, utf8("hel"));
-                    sink.chunk(node, id, 1, utf8("lo\nworld\n"));
+                    sink.chunk(new LogOrigin(node, id, null), 1, utf8("hel"));
+                    sink.chunk(new LogOrigin(node, id, null), 1, utf8("lo\nworld\n"));
                 }));
         sink.end(missing);
         return 1;

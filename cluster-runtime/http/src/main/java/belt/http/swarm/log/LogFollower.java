@@ -1,6 +1,9 @@
 package belt.http.swarm.log;
 
+import belt.model.LineTimestamp;
+import belt.model.LogOrigin;
 import belt.model.NodeId;
+import belt.model.RetainedLogs;
 import belt.model.Service;
 import belt.model.ServiceId;
 import belt.model.Task;
@@ -13,6 +16,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -21,6 +25,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntConsumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Follows the logs of a service or task across updates, restarts and reconnections of nodes.
@@ -64,8 +69,10 @@ final class LogFollower {
     /// @param retryInterval the time between attempts to reopen subscriptions
     void run(BooleanSupplier leading, Duration retryInterval) throws InterruptedException {
         var initial = new ArrayList<Task>();
+        var backlog = new Backlog();
         try (Watch watch =
                 store.watch(view -> initial.addAll(view.tasksOf(service)), Change.OfTask.class)) {
+            backlog.open(initial);
             initial.forEach(task ->
                     observe(task, task.state().before(TaskState.STARTING) ? -1 : request.tail()));
             boolean wasComplete = false;
@@ -74,11 +81,13 @@ final class LogFollower {
                 byLog.values().removeIf(Subscription::isObsolete);
                 subscriptions.values().forEach(Subscription::openIfNeeded);
                 // Checked twice, because a job creates its next task just after the last one ended.
-                boolean complete = isComplete();
+                boolean complete = !backlog.open && isComplete();
                 if (complete && wasComplete) {
                     lines.end(
-                            subscriptions.values().stream()
-                                    .flatMap(each -> each.errors.stream())
+                            Stream.concat(
+                                            backlog.errors.stream(),
+                                            subscriptions.values().stream()
+                                                    .flatMap(each -> each.errors.stream()))
                                     .distinct()
                                     .toList());
                     return;
@@ -87,6 +96,7 @@ final class LogFollower {
                 observeFor(watch, retryInterval);
             }
         } finally {
+            backlog.cancel();
             subscriptions.values().forEach(Subscription::cancel);
             lines.end(List.of("this manager is no longer the leader"));
         }
@@ -138,6 +148,18 @@ final class LogFollower {
         return container.isEmpty() ? task.id().value() : container;
     }
 
+    /// The tasks that have a node, by node.
+    static Map<NodeId, List<TaskId>> byNode(Collection<Task> tasks) {
+        var byNode = new HashMap<NodeId, List<TaskId>>();
+        for (Task task : tasks) {
+            NodeId node = task.nodeId();
+            if (node != null) {
+                byNode.computeIfAbsent(node, _ -> new ArrayList<>()).add(task.id());
+            }
+        }
+        return byNode;
+    }
+
     private boolean isComplete() {
         boolean expectsTasks =
                 onlyTask == null
@@ -146,6 +168,53 @@ final class LogFollower {
                                 .filter(spec -> !spec.mode().isJob() || spec.schedule().isPresent())
                                 .isPresent();
         return !expectsTasks && subscriptions.values().stream().allMatch(Subscription::isFinished);
+    }
+
+    /// The retained logs, which are read once.
+    private final class Backlog implements LogSource.Sink {
+        private long number;
+        private volatile boolean open;
+        private volatile List<String> errors = List.of();
+
+        void open(List<Task> followed) {
+            RetainedLogs wanted = request.retained();
+            if (wanted != null) {
+                open = true;
+                var once =
+                        new LogSource.Request(
+                                false,
+                                request.stdout(),
+                                request.stderr(),
+                                request.timestamps(),
+                                request.since(),
+                                -1,
+                                new RetainedLogs(
+                                        service, wanted.until(), wanted.tail(), byNode(followed)));
+                number = source.open(Map.of(), List.of(), once, this);
+            }
+        }
+
+        void cancel() {
+            if (open) {
+                source.cancel(number);
+            }
+        }
+
+        @Override
+        public void chunk(LogOrigin origin, int stream, byte[] data) {
+            lines.chunk(origin, stream, data);
+        }
+
+        @Override
+        public void whenReady(IntConsumer grant) {
+            lines.whenReady(bytes -> grant.accept(bytes / 2));
+        }
+
+        @Override
+        public void end(List<String> missing) {
+            errors = List.copyOf(missing);
+            open = false;
+        }
     }
 
     private final class Subscription implements LogSource.Sink {
@@ -190,7 +259,8 @@ final class LogFollower {
                             request.stderr(),
                             true,
                             since(),
-                            openedBefore ? -1 : tail);
+                            openedBefore ? -1 : tail,
+                            null);
             openedBefore = true;
             openedFor = task.id();
             openedAfterExit = task.state().terminal();
@@ -213,14 +283,18 @@ final class LogFollower {
         }
 
         @Override
-        public void chunk(NodeId node, TaskId id, int stream, byte[] data) {
+        public void chunk(LogOrigin origin, int stream, byte[] data) {
             Optional<LineTimestamp> stamp = LineTimestamp.find(data);
             Instant last = latest;
             if (stamp.isPresent() && (last == null || stamp.get().time().isAfter(last))) {
                 latest = stamp.get().time();
             }
             int skip = request.timestamps() ? 0 : stamp.map(LineTimestamp::length).orElse(0);
-            lines.chunk(node, id, stream, Arrays.copyOfRange(data, skip, data.length));
+            Long slot = request.retained() == null ? null : task.slot();
+            lines.chunk(
+                    new LogOrigin(origin.node(), origin.task(), slot),
+                    stream,
+                    Arrays.copyOfRange(data, skip, data.length));
         }
 
         @Override

@@ -1,6 +1,7 @@
 package belt.http.swarm.log;
 
-import belt.model.NodeId;
+import belt.model.LineTimestamp;
+import belt.model.LogOrigin;
 import belt.model.ServiceId;
 import belt.model.TaskId;
 import java.io.ByteArrayOutputStream;
@@ -37,7 +38,7 @@ final class LogLines implements LogSource.Sink {
 
     private record Origin(TaskId task, int stream) {}
 
-    private record PartialLine(NodeId node, ByteArrayOutputStream bytes) {}
+    private record PartialLine(LogOrigin writer, ByteArrayOutputStream bytes) {}
 
     private final ServiceId service;
     private final boolean details;
@@ -72,7 +73,7 @@ final class LogLines implements LogSource.Sink {
     }
 
     @Override
-    public void chunk(NodeId node, TaskId task, int stream, byte[] data) {
+    public void chunk(LogOrigin writer, int stream, byte[] data) {
         lock.lock();
         try {
             if (ended) {
@@ -82,7 +83,7 @@ final class LogLines implements LogSource.Sink {
                 finish(List.of("the reader is too slow"));
                 return;
             }
-            split(new Origin(task, stream), node, data);
+            split(new Origin(writer.task(), stream), writer, data);
             arrived.signalAll();
         } finally {
             lock.unlock();
@@ -116,7 +117,7 @@ final class LogLines implements LogSource.Sink {
         grants.forEach(grant -> grant.accept((int) Math.min(IN_TRANSIT_BYTES, share / 2)));
     }
 
-    private void split(Origin origin, NodeId node, byte[] data) {
+    private void split(Origin origin, LogOrigin writer, byte[] data) {
         if (raw) {
             keep(data);
             return;
@@ -124,7 +125,7 @@ final class LogLines implements LogSource.Sink {
         ByteArrayOutputStream line =
                 unfinished
                         .computeIfAbsent(
-                                origin, _ -> new PartialLine(node, new ByteArrayOutputStream()))
+                                origin, _ -> new PartialLine(writer, new ByteArrayOutputStream()))
                         .bytes();
         // The engine repeats the timestamp for each part of a long line.
         int from =
@@ -135,7 +136,7 @@ final class LogLines implements LogSource.Sink {
             if (data[i] == '\n') {
                 line.write(data, from, i + 1 - from);
                 from = i + 1;
-                keep(frame(origin.stream(), withDetails(origin.task(), node, line.toByteArray())));
+                keep(frame(origin.stream(), withDetails(writer, line.toByteArray())));
                 line.reset();
             }
         }
@@ -160,10 +161,7 @@ final class LogLines implements LogSource.Sink {
     private void flush(Origin origin) {
         PartialLine rest = unfinished.remove(origin);
         if (rest != null && rest.bytes().size() > 0) {
-            keep(
-                    frame(
-                            origin.stream(),
-                            withDetails(origin.task(), rest.node(), rest.bytes().toByteArray())));
+            keep(frame(origin.stream(), withDetails(rest.writer(), rest.bytes().toByteArray())));
         }
     }
 
@@ -173,16 +171,17 @@ final class LogLines implements LogSource.Sink {
     }
 
     /// `2026-… node=…,service=…,task=… text`: the time stays first.
-    private byte[] withDetails(TaskId id, NodeId node, byte[] line) {
+    private byte[] withDetails(LogOrigin writer, byte[] line) {
         if (!details) {
             return line;
         }
         String attributes =
-                pair("com.docker.swarm.node.id", node.value())
+                pair("com.docker.swarm.node.id", writer.node().value())
                         + ","
                         + pair("com.docker.swarm.service.id", service.value())
                         + ","
-                        + pair("com.docker.swarm.task.id", id.value())
+                        + pair("com.docker.swarm.task.id", writer.task().value())
+                        + (writer.slot() == null ? "" : ",belt.slot=" + writer.slot())
                         + " ";
         int head = timestamps ? LineTimestamp.find(line).map(LineTimestamp::length).orElse(0) : 0;
         byte[] middle = attributes.getBytes(StandardCharsets.UTF_8);

@@ -1,6 +1,8 @@
 package belt.http.swarm.log;
 
+import belt.model.LogOrigin;
 import belt.model.NodeId;
+import belt.model.RetainedLogs;
 import belt.model.TaskId;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -17,20 +19,22 @@ public interface LogSource {
     /// @param timestamps whether each line begins with its time
     /// @param since null = from the beginning
     /// @param tail lines from the end of each task's log; -1 = all
+    /// @param retained null to read only the logs of the given tasks
     record Request(
             boolean follow,
             boolean stdout,
             boolean stderr,
             boolean timestamps,
             @Nullable Instant since,
-            long tail) {}
+            long tail,
+            @Nullable RetainedLogs retained) {}
 
     /// Receives log data without blocking.
     interface Sink {
         /// A chunk of one task's log, not necessarily whole lines.
         ///
         /// @param stream 1 = stdout, 2 = stderr
-        void chunk(NodeId node, TaskId task, int stream, byte[] data);
+        void chunk(LogOrigin origin, int stream, byte[] data);
 
         /// Calls `grant` once, as soon as the reader has caught up, with the number of bytes that may be in transit.
         void whenReady(IntConsumer grant);

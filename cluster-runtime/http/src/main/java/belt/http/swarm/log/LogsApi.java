@@ -11,6 +11,7 @@ import belt.http.swarm.node.LocalNode;
 import belt.http.swarm.node.LogTime;
 import belt.http.swarm.node.Lookup;
 import belt.model.NodeId;
+import belt.model.RetainedLogs;
 import belt.model.Service;
 import belt.model.ServiceId;
 import belt.model.ServiceSpec;
@@ -25,7 +26,6 @@ import java.io.OutputStream;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -101,7 +101,7 @@ public final class LogsApi {
     private void copy(Exchange exchange, Store store, Selection selection)
             throws IOException, InterruptedException {
         Query query = exchange.query();
-        LogSource.Request wanted = wanted(query);
+        LogSource.Request wanted = wanted(query, selection);
         // Docker sends terminal output without frames, so its lines cannot be attributed to tasks.
         boolean raw = selection.tty() && !query.lenientFlag("framed");
         var lines =
@@ -181,7 +181,7 @@ public final class LogsApi {
 
     /// @return ends the subscription
     private Runnable readOnce(Selection selection, LogSource.Request wanted, LogLines lines) {
-        Map<NodeId, List<TaskId>> byNode = new HashMap<>();
+
         List<String> missing = new ArrayList<>();
         Map<String, Task> byLog = new LinkedHashMap<>();
         long unscheduled = 0;
@@ -196,14 +196,12 @@ public final class LogsApi {
                         LogFollower.logOf(task), task, (a, b) -> a.number() > b.number() ? a : b);
             }
         }
-        for (Task task : byLog.values()) {
-            byNode.computeIfAbsent(task.nodeId(), _ -> new ArrayList<>()).add(task.id());
-        }
+
         if (unscheduled > MAX_NAMED_TASKS) {
             missing.add("%d tasks in total have not been scheduled".formatted(unscheduled));
         }
 
-        long number = source.open(byNode, missing, wanted, lines);
+        long number = source.open(LogFollower.byNode(byLog.values()), missing, wanted, lines);
         return () -> source.cancel(number);
     }
 
@@ -213,19 +211,33 @@ public final class LogsApi {
                 : "application/vnd.docker.multiplexed-stream";
     }
 
-    private static LogSource.Request wanted(Query query) {
+    private static LogSource.Request wanted(Query query, Selection selection) {
         boolean stdout = query.lenientFlag("stdout");
         boolean stderr = query.lenientFlag("stderr");
         if (!stdout && !stderr) {
             throw ApiError.badRequest("must specify at least one of 'stdout' or 'stderr'");
         }
+        RetainedLogs retained = retained(query, selection);
         return new LogSource.Request(
                 query.lenientFlag("follow"),
                 stdout,
                 stderr,
-                query.lenientFlag("timestamps"),
+                query.lenientFlag("timestamps") || retained != null,
                 LogTime.parse(query.text("since")).orElse(null),
-                tail(query.text("tail")));
+                tail(query.text("tail")),
+                retained);
+    }
+
+    /// Only on request: Docker's CLI inspects the task of each line, and fails if the task has been deleted.
+    private static @Nullable RetainedLogs retained(Query query, Selection selection) {
+        if (!query.has("retained") || selection.onlyTask() != null) {
+            return null;
+        }
+        return new RetainedLogs(
+                selection.service(),
+                LogTime.parse(query.text("until")).orElse(null),
+                tail(query.text("retained")),
+                LogFollower.byNode(selection.tasks()));
     }
 
     static long tail(String text) {

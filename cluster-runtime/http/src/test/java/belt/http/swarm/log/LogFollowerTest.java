@@ -3,6 +3,7 @@ package belt.http.swarm.log;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import belt.http.testkit.StoredCluster;
+import belt.model.LogOrigin;
 import belt.model.NodeId;
 import belt.model.ServiceId;
 import belt.model.Task;
@@ -40,8 +41,7 @@ class LogFollowerTest {
             NodeId node, TaskId task, LogSource.Request request, LogSource.Sink sink) {
         void print(int second, String text) {
             sink.chunk(
-                    node,
-                    task,
+                    new LogOrigin(node, task, null),
                     1,
                     (START.plusSeconds(second) + " " + text + "\n")
                             .getBytes(StandardCharsets.UTF_8));
@@ -165,7 +165,7 @@ class LogFollowerTest {
                 new LogFollower(
                         cluster.store(),
                         nodes,
-                        new LogSource.Request(true, true, true, false, null, tail),
+                        new LogSource.Request(true, true, true, false, null, tail, null),
                         lines,
                         web,
                         task,

@@ -2,6 +2,7 @@ package belt.http.swarm.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import belt.model.LogOrigin;
 import belt.model.NodeId;
 import belt.model.ServiceId;
 import belt.model.TaskId;
@@ -25,7 +26,7 @@ class LogLinesTest {
     }
 
     private static void chunk(LogLines lines, String text) {
-        lines.chunk(NODE, TASK_ID, 1, text.getBytes(StandardCharsets.UTF_8));
+        lines.chunk(new LogOrigin(NODE, TASK_ID, null), 1, text.getBytes(StandardCharsets.UTF_8));
     }
 
     @Test

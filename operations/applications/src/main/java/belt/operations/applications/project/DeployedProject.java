@@ -38,7 +38,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -136,26 +135,6 @@ public final class DeployedProject {
                         && ContainerReuse.isSameDefinition(
                                 spec.withTask(earlier.spec()), spec.withTask(later.spec()));
         return inherits ? later.withContainerOf(earlier) : later;
-    }
-
-    /// The IDs of the ended tasks whose containers have been replaced.
-    public static Set<String> replaced(TaskSamples samples, List<ServiceSummary> services) {
-        var ids = new HashSet<String>();
-        for (ServiceSummary service : services) {
-            List<TaskSummary> tasks =
-                    samples.of(service).stream()
-                            .filter(task -> !task.containerId().isEmpty())
-                            .toList();
-            Set<String> current =
-                    newest(tasks, service).stream()
-                            .map(TaskSummary::containerId)
-                            .collect(Collectors.toSet());
-            tasks.stream()
-                    .filter(task ->
-                            task.state().terminal() && !current.contains(task.containerId()))
-                    .forEach(task -> ids.add(task.id()));
-        }
-        return ids;
     }
 
     /// The names of the services with a task that has ended and is not replaced.
