@@ -25,7 +25,7 @@ final class SecretChange {
         return options.addTo(spec.options(detach));
     }
 
-    String project(Call call) {
+    String project(Call call) throws InterruptedException {
         options.requireUnambiguousCluster(call);
         return options.name(call);
     }
