@@ -28,7 +28,7 @@ final class LogMerge implements AutoCloseable {
 
     private static final Duration MAX_WAIT = Duration.ofMinutes(1);
 
-    /// A task whose timestamps advance this far within {@link #QUIET_TIME} is sending old lines.
+    /// A task whose timestamps advance this far within {@link #QUIET_TIME} is sending old lines, unless they are later than the request.
     private static final Duration LEAP = Duration.ofSeconds(2);
 
     interface Output {
@@ -122,7 +122,7 @@ final class LogMerge implements AutoCloseable {
     private void advance(Task task, Instant time) {
         task.latest = time.isAfter(task.latest) ? time : task.latest;
         newest = task.latest.isAfter(newest) ? task.latest : newest;
-        if (time.isAfter(task.lastLeap.plus(LEAP))) {
+        if (time.isBefore(backlogEnd) && time.isAfter(task.lastLeap.plus(LEAP))) {
             task.lastLeap = time;
             leapt = true;
         }

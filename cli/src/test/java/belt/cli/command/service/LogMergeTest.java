@@ -6,13 +6,16 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import belt.client.LogClient;
 import belt.client.LogStream;
 import belt.core.BeltException;
+import belt.core.Deadline;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -93,6 +96,28 @@ class LogMergeTest {
             merge.release();
         }
         assertThat(printed).containsExactly("b1", "a3", "a5");
+    }
+
+    @Test
+    void newLinesOfManyTasksDoNotProlongTheBacklog() throws Exception {
+        try (LogMerge merge = merge(new LogClient.Query(-1, true, null, false), directory)) {
+            var following =
+                    new FutureTask<>(() -> {
+                        merge.follow();
+                        return true;
+                    });
+            Thread.ofVirtual().start(following);
+            var tasks = new AtomicInteger();
+            assertThat(
+                            Deadline.in(Duration.ofSeconds(30))
+                                    .await(
+                                            Duration.ofMillis(50),
+                                            () -> {
+                                                add(merge, "t" + tasks.incrementAndGet(), 11, "");
+                                                return merge.isReleased();
+                                            }))
+                    .isTrue();
+        }
     }
 
     @Test
