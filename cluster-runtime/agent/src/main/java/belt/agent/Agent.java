@@ -12,6 +12,7 @@ import belt.agent.session.Session;
 import belt.agent.session.SessionHost;
 import belt.agent.session.StandbyLinks;
 import belt.agent.task.Executor;
+import belt.agent.task.HeldLog;
 import belt.agent.task.LocalNode;
 import belt.agent.task.LogKeeper;
 import belt.agent.task.RunningTask;
@@ -143,6 +144,13 @@ public final class Agent implements AutoCloseable {
                         around.random(),
                         around.pauses());
         this.logs = new LogSubscriptions(new NodeLogs(tasks, archive), session);
+        if (volumes != null && retention.isPresent()) {
+            volumes.beforeContainerRemoval(container -> {
+                for (HeldLog log : tasks.logsIn(container)) {
+                    retention.get().keepEnd(log);
+                }
+            });
+        }
     }
 
     private Set<ServiceId> servicesWithTasks() {

@@ -24,7 +24,14 @@ public final class VolumeCatalog {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
+    /// Is called before a container is removed.
+    public interface RemovalListener {
+        /// @param container its ID or name
+        void removing(String container) throws InterruptedException;
+    }
+
     private final EngineApi api;
+    private volatile RemovalListener removals = _ -> {};
 
     VolumeCatalog(EngineApi api) {
         this.api = api;
@@ -167,10 +174,15 @@ public final class VolumeCatalog {
         return sources;
     }
 
+    public void beforeRemoval(RemovalListener listener) {
+        removals = listener;
+    }
+
     /// Removes a container unless it is already gone.
     ///
     /// @throws BeltException.Conflict if it is running
     public void removeStopped(String container) throws InterruptedException {
+        removals.removing(container);
         try {
             api.delete("/containers/" + EngineApi.encode(container) + "?v=1");
         } catch (BeltException.NotFound _) { // already removed
@@ -202,6 +214,7 @@ public final class VolumeCatalog {
         for (JsonObject container :
                 list("/containers/json?all=1&filters=" + EngineApi.encode(filters))) {
             if (state.test(container.text("State"))) {
+                removals.removing(container.text("Id"));
                 api.delete("/containers/" + container.text("Id") + "?v=1");
             }
         }

@@ -102,8 +102,11 @@ public final class LogArchive implements AutoCloseable {
 
     synchronized ArchiveWriter newWriter() throws IOException {
         Files.createDirectories(directory);
-        return new ArchiveWriter(
-                directory.resolve(RandomId.next() + ".new"), budget.applyAsLong(usedBytes) / 4);
+        long maxBytes = budget.applyAsLong(usedBytes) / 4;
+        if (maxBytes < BLOCK_BYTES) {
+            throw new IOException("the disk of " + directory + " is full");
+        }
+        return new ArchiveWriter(directory.resolve(RandomId.next() + ".new"), maxBytes);
     }
 
     /// Takes the file of a finished writer. It replaces an earlier copy of the same log.

@@ -16,7 +16,10 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -34,8 +37,19 @@ public final class LogRetention implements LogKeeper, AutoCloseable {
 
     private static final int CONCURRENT_COPIES = 2;
 
-    /// Ends the copy of a log that is no longer wanted.
-    private static final class Unwanted extends InterruptedException {}
+    /// A log can be of any size, and an engine waits for a remote log server even to read its own cache.
+    static final Duration WHOLE_TIMEOUT = Duration.ofSeconds(30);
+
+    /// Short, because the services of a volume are stopped while it is handed over.
+    static final Duration END_TIMEOUT = Duration.ofSeconds(3);
+
+    private static final int END_LINES = 10_000;
+
+    private enum Result {
+        SETTLED,
+        PARTIAL,
+        TIMED_OUT
+    }
 
     private final LogArchive archive;
     private final Supplier<Set<ServiceId>> withTasks;
@@ -95,18 +109,47 @@ public final class LogRetention implements LogKeeper, AutoCloseable {
         }
         copies.acquire();
         try {
-            return !isWanted(log) || !log.controller().ownsLog() || copy(log);
-        } catch (Unwanted _) {
-            return true;
-        } catch (IOException | UncheckedIOException e) {
-            if (Thread.interrupted()) {
-                throw new InterruptedException("retaining the log of " + log.work().name());
+            Result whole = copyWithin(WHOLE_TIMEOUT, log, -1);
+            if (whole == Result.TIMED_OUT) {
+                keepEnd(log);
             }
-            // A full disk must not keep a container from being removed.
-            LOG.warn("cannot retain the log of task {}: {}", log.work().name(), e.toString());
-            return true;
+            return whole != Result.PARTIAL;
         } finally {
             copies.release();
+        }
+    }
+
+    /// Keeps the last lines of a log that is about to be deleted, without waiting for other copies.
+    public void keepEnd(HeldLog log) throws InterruptedException {
+        copyWithin(END_TIMEOUT, log, END_LINES);
+    }
+
+    /// No failure, such as a full disk, may keep a container from being removed.
+    private Result copyWithin(Duration limit, HeldLog log, long tail) throws InterruptedException {
+        var copy =
+                new FutureTask<>(
+                        () -> !isWanted(log) || !log.controller().ownsLog() || copy(log, tail));
+        Timer.Planned timeout = timer.after(limit, () -> copy.cancel(true));
+        Thread.ofVirtual().name("retain log " + log.work().id()).start(copy);
+        try {
+            return copy.get() ? Result.SETTLED : Result.PARTIAL;
+        } catch (CancellationException _) {
+            LOG.warn(
+                    "the log of task {} was not read within {} s",
+                    log.work().name(),
+                    limit.toSeconds());
+            return Result.TIMED_OUT;
+        } catch (ExecutionException e) {
+            if (isWanted(log)) {
+                LOG.warn(
+                        "cannot retain the log of task {}: {}",
+                        log.work().name(),
+                        String.valueOf(e.getCause()));
+            }
+            return e.getCause() instanceof BeltException ? Result.PARTIAL : Result.SETTLED;
+        } finally {
+            timeout.cancel();
+            copy.cancel(true);
         }
     }
 
@@ -114,10 +157,10 @@ public final class LogRetention implements LogKeeper, AutoCloseable {
         return !closed && !discarded.contains(log.work().task().serviceId());
     }
 
-    private boolean copy(HeldLog log) throws IOException, InterruptedException {
+    private boolean copy(HeldLog log, long tail) throws IOException, InterruptedException {
         AssignedTask task = log.work().task();
         try (ArchiveWriter writer = archive.newWriter()) {
-            boolean complete = read(log, writer);
+            boolean complete = read(log, tail, writer);
             Optional<ArchivedLog> copy =
                     writer.finish(task.serviceId(), task.id(), task.slot(), log.id());
             if (copy.isPresent()) {
@@ -131,15 +174,13 @@ public final class LogRetention implements LogKeeper, AutoCloseable {
     }
 
     /// @return false if only a part could be read, or none, as with some log drivers
-    private boolean read(HeldLog log, ArchiveWriter writer) throws InterruptedException {
+    private boolean read(HeldLog log, long tail, ArchiveWriter writer) throws InterruptedException {
         try {
             log.controller()
                     .logs(
-                            new LogQuery(false, true, true, true, archive.horizon(), -1),
+                            new LogQuery(false, true, true, true, archive.horizon(), tail),
                             (stream, data) -> write(log, writer, stream, data));
             return true;
-        } catch (BeltException.Unreachable e) {
-            throw e;
         } catch (BeltException e) {
             if (Thread.interrupted()) {
                 throw new InterruptedException("reading the log of " + log.work().name());
@@ -150,9 +191,10 @@ public final class LogRetention implements LogKeeper, AutoCloseable {
         }
     }
 
-    private void write(HeldLog log, ArchiveWriter writer, int stream, byte[] data) throws Unwanted {
-        if (!isWanted(log)) {
-            throw new Unwanted();
+    private void write(HeldLog log, ArchiveWriter writer, int stream, byte[] data)
+            throws InterruptedException {
+        if (Thread.interrupted() || !isWanted(log)) {
+            throw new InterruptedException("retaining the log of " + log.work().name());
         }
         try {
             writer.write(stream, data);

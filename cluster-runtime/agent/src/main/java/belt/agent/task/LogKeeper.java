@@ -4,10 +4,9 @@ package belt.agent.task;
 public interface LogKeeper {
     LogKeeper NONE = _ -> true;
 
-    /// Called after the task has stopped and before its remains are removed.
+    /// Called after the task has stopped and before its remains are removed. Takes a limited time.
     ///
     /// @return false if another attempt could keep more
-    /// @throws belt.core.BeltException.Unreachable if the removal must wait
     boolean keep(HeldLog log) throws InterruptedException;
 
     /// Tasks may have been added or removed. Does not block.

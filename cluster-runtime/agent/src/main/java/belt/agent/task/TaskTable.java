@@ -207,6 +207,15 @@ public final class TaskTable implements AutoCloseable {
                 .toList();
     }
 
+    /// The logs of the ended tasks that have run in a container, given by ID or name.
+    public List<HeldLog> logsIn(String container) {
+        return allRunners().stream()
+                .flatMap(runner -> runner.findLog().stream())
+                .filter(HeldLog::ended)
+                .filter(log -> log.id().equals(container) || log.work().name().equals(container))
+                .toList();
+    }
+
     /// The services that have tasks here, including those being removed.
     public Set<ServiceId> services() {
         return allRunners().stream()

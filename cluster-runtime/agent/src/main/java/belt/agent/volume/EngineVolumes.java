@@ -152,6 +152,11 @@ public final class EngineVolumes implements LocalVolumes {
     }
 
     @Override
+    public void beforeContainerRemoval(VolumeCatalog.RemovalListener listener) {
+        catalog.beforeRemoval(listener);
+    }
+
+    @Override
     public VolumeWriters writers() throws InterruptedException {
         return writers.list();
     }

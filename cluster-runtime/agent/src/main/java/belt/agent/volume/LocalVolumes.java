@@ -1,5 +1,6 @@
 package belt.agent.volume;
 
+import belt.engine.VolumeCatalog;
 import belt.model.DiskOrder;
 import belt.model.NodeVolumes;
 import belt.model.ServiceSpec;
@@ -47,6 +48,9 @@ public interface LocalVolumes {
 
     /// Sets the listener that is told when an order has finished in the background.
     default void whenOrderFinishes(Runnable listener) {}
+
+    /// Sets the listener that is told before a stopped container is removed because its volume is replaced or deleted.
+    default void beforeContainerRemoval(VolumeCatalog.RemovalListener listener) {}
 
     /// Abandons and deletes all other snapshots. Call it before the orders of the same reply.
     ///
