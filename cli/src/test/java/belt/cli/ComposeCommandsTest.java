@@ -469,7 +469,10 @@ class ComposeCommandsTest {
         Instant middle = Instant.now();
         removed.print("four");
         compose(0, "up -d --scale web=1");
-        Await.until("the log is retained", this::retainedLogs, count -> count == 1);
+        Await.until(
+                "the log is retained",
+                () -> retainedLogs(cluster.node("node1")),
+                count -> count == 1);
 
         assertThat(compose(0, "logs --no-log-prefix")).endsWith("one\ntwo\nthree\nfour\n");
         assertThat(compose(0, "logs -n 1 --until " + middle + " web").lines())
@@ -497,13 +500,34 @@ class ComposeCommandsTest {
         compose(2, "logs --since 1m --until 2m");
 
         compose(0, "down");
-        Await.until("the log is deleted", this::retainedLogs, count -> count == 0);
+        Await.until(
+                "the log is deleted",
+                () -> retainedLogs(cluster.node("node1")),
+                count -> count == 0);
         compose(0, "up -d --scale web=1");
         assertThat(compose(0, "logs --no-log-prefix web")).isEqualTo("hello\nworld\n");
     }
 
-    private long retainedLogs() {
-        File directory = cluster.node("node1").config().stateDir().resolve("agent/logs").toFile();
+    @Test
+    void aDownNodeWithOnlyRetainedLogsGetsANotice() throws Exception {
+        TestNode worker = cluster.addWorker();
+        cluster.awaitReady();
+        write(
+                "web: {image: hello, deploy: {placement: {constraints: [node.hostname==%s]}}}"
+                        .formatted(worker.name()));
+        compose(0, "up -d");
+        compose(0, "up -d --scale web=0");
+        Await.until("the log is retained", () -> retainedLogs(worker), count -> count == 1);
+        assertThat(compose(0, "logs --no-log-prefix")).isEqualTo("hello\nworld\n");
+
+        worker.stop();
+        cluster.awaitState(worker, "down");
+        assertThat(compose(0, "logs")).isEmpty();
+        assertThat(run.err).contains("nodes that are not available: " + worker.name());
+    }
+
+    private static long retainedLogs(TestNode node) {
+        File directory = node.config().stateDir().resolve("agent/logs").toFile();
         return Objects.requireNonNull(directory.list((_, name) -> name.endsWith(".gz"))).length;
     }
 

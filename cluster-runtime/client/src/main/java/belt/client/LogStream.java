@@ -1,11 +1,13 @@
 package belt.client;
 
 import belt.core.BeltException;
+import belt.model.RetainedLogs;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,11 +29,18 @@ public final class LogStream implements AutoCloseable {
     /// Why a log is incomplete.
     ///
     /// @param nodeIds the nodes that are not available
+    /// @param holderIds further ones, which have only retained logs
     /// @param otherReasons the rest of the managers' report; may be empty
-    public record Gaps(List<String> nodeIds, String otherReasons) {}
+    public record Gaps(List<String> nodeIds, List<String> holderIds, String otherReasons) {
+        public boolean lacksOnlyRetained() {
+            return nodeIds.isEmpty() && otherReasons.isEmpty();
+        }
+    }
 
     private static final Pattern UNAVAILABLE_NODE =
             Pattern.compile("node (\\w+) is not available(, )?");
+    private static final Pattern UNAVAILABLE_HOLDERS =
+            Pattern.compile(RetainedLogs.UNAVAILABLE + "([\\w ]+)(, )?");
     private static final int HEAD = 8;
     private static final int MAX_LENGTH = 16 << 20;
     private static final String PREFIX = "com.docker.swarm.";
@@ -93,9 +102,22 @@ public final class LogStream implements AutoCloseable {
     public Optional<Gaps> findGaps() {
         List<String> ids =
                 UNAVAILABLE_NODE.matcher(failure).results().map(match -> match.group(1)).toList();
+        List<String> holders =
+                UNAVAILABLE_HOLDERS
+                        .matcher(failure)
+                        .results()
+                        .flatMap(match -> Arrays.stream(match.group(1).split(" ", -1)))
+                        .toList();
         String others =
-                UNAVAILABLE_NODE.matcher(failure).replaceAll("").replaceFirst(".*?reasons: ", "");
-        return ids.isEmpty() ? Optional.empty() : Optional.of(new Gaps(ids, others.strip()));
+                UNAVAILABLE_HOLDERS
+                        .matcher(UNAVAILABLE_NODE.matcher(failure).replaceAll(""))
+                        .replaceAll("")
+                        .replaceFirst(".*?reasons: ", "")
+                        .strip()
+                        .replaceFirst(",$", "");
+        return ids.isEmpty() && holders.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Gaps(ids, holders, others));
     }
 
     /// A response without a length ends with its connection, even after a failure.

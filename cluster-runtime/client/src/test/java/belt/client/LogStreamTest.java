@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import belt.client.ScriptedNode.Answer;
 import belt.core.BeltException;
+import belt.model.RetainedLogs;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -114,7 +115,23 @@ class LogStreamTest {
             assertThatThrownBy(log::next)
                     .isInstanceOf(BeltException.OperationFailed.class)
                     .hasMessageContaining("node n2 is not available");
-            assertThat(log.findGaps()).contains(new LogStream.Gaps(List.of("n2"), "disk error"));
+            assertThat(log.findGaps())
+                    .contains(new LogStream.Gaps(List.of("n2"), List.of(), "disk error"));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", ", disk error", ", node n4 is not available"})
+    void tellsWhetherOnlyRetainedLogsAreMissing(String more) throws Exception {
+        String failure = frame(3, "reasons: " + RetainedLogs.UNAVAILABLE + "n2 n3" + more + "\n");
+        try (ScriptedNode node = node(Answer.last(CHUNKED + chunk(failure)));
+                ClusterClient client = node.client();
+                LogStream log =
+                        client.logs().service("s1", new LogClient.Query(-1, false, null, true))) {
+            assertThatThrownBy(log::next).isInstanceOf(BeltException.OperationFailed.class);
+            LogStream.Gaps gaps = log.findGaps().orElseThrow();
+            assertThat(gaps.holderIds()).containsExactly("n2", "n3");
+            assertThat(gaps.lacksOnlyRetained()).isEqualTo(more.isEmpty());
         }
     }
 

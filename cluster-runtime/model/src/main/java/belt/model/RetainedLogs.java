@@ -12,6 +12,9 @@ import org.jspecify.annotations.Nullable;
 /// @param except the tasks that the leader still has, by node
 public record RetainedLogs(
         ServiceId service, @Nullable Instant until, long tail, Map<NodeId, List<TaskId>> except) {
+    /// Begins a reason for an incomplete log. The IDs of the nodes that have nothing but retained logs follow, separated by spaces.
+    public static final String UNAVAILABLE = "retained logs are not available from nodes ";
+
     public RetainedLogs {
         except = Map.copyOf(except);
     }

@@ -98,12 +98,11 @@ final class Foreground {
                         findAbortCode(call, deployed, manager, followed).isPresent()
                                 || deployed.haveEnded(services);
         new LogPrinter(
+                        call,
                         manager,
                         new LogClient.Query(-1, !finished.holds(), since, call.has(timestamps)),
                         !call.has(noPrefix),
-                        call.io().out(),
-                        call.io().err(),
-                        call.io().clock())
+                        call.io().err())
                 .printServices(followed, finished);
         if (!aborts(call)) {
             return Exit.DONE;

@@ -64,7 +64,6 @@ public final class LogOptions {
 
     /// @param err gets the containers' standard error
     public LogPrinter printer(Call call, ClusterClient client, PrintStream err) {
-        return new LogPrinter(
-                client, query(call), !call.has(raw), call.io().out(), err, call.io().clock());
+        return new LogPrinter(call, client, query(call), !call.has(raw), err);
     }
 }

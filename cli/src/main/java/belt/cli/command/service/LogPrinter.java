@@ -1,5 +1,6 @@
 package belt.cli.command.service;
 
+import belt.cli.command.Call;
 import belt.client.ClientProblem;
 import belt.client.ClusterClient;
 import belt.client.LogClient;
@@ -15,13 +16,15 @@ import belt.core.Outcome;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorCompletionService;
 import java.util.concurrent.Future;
@@ -33,27 +36,28 @@ import org.jspecify.annotations.Nullable;
 public final class LogPrinter {
     private static final Duration LIST_INTERVAL = Duration.ofSeconds(2);
 
+    private final Call call;
     private final ClusterClient client;
     private final LogClient.Query query;
     private final boolean prefixed;
-    private final PrintStream out;
     private final PrintStream err;
-    private final InstantSource clock;
     private final LogPrefixes prefixes;
 
+    /// The IDs of the nodes that are not available and have only retained logs.
+    private final Set<String> absentHolders = ConcurrentHashMap.newKeySet();
+
+    /// @param err gets the containers' standard error
     public LogPrinter(
+            Call call,
             ClusterClient client,
             LogClient.Query query,
             boolean prefixed,
-            PrintStream out,
-            PrintStream err,
-            InstantSource clock) {
-        this.clock = clock;
+            PrintStream err) {
+        this.call = call;
         this.client = client;
         this.prefixes = new LogPrefixes(client);
         this.query = query;
         this.prefixed = prefixed;
-        this.out = out;
         this.err = err;
     }
 
@@ -133,7 +137,7 @@ public final class LogPrinter {
     }
 
     private void merge(Reading reading) throws InterruptedException {
-        try (var merge = new LogMerge(query, clock.instant(), this::printLine)) {
+        try (var merge = new LogMerge(query, call.io().clock().instant(), this::printLine)) {
             try {
                 reading.addTo(merge);
             } catch (BeltException e) {
@@ -144,6 +148,12 @@ public final class LogPrinter {
         }
         if (Thread.interrupted()) {
             throw new InterruptedException();
+        }
+        if (!absentHolders.isEmpty()) {
+            call.out()
+                    .warn(
+                            "the logs of deleted tasks are missing from nodes that are not available: "
+                                    + names(absentHolders));
         }
     }
 
@@ -209,7 +219,7 @@ public final class LogPrinter {
 
     private boolean isOver() {
         Instant until = query.until();
-        return until != null && clock.instant().isAfter(until);
+        return until != null && call.io().clock().instant().isAfter(until);
     }
 
     private record Opened(Target target, LogStream stream) {}
@@ -264,13 +274,16 @@ public final class LogPrinter {
                 merge.add(target.replicaOf(line.get()), line.get());
             }
         } catch (BeltException.OperationFailed e) {
-            throw log.findGaps().map(gaps -> withNodeNames(gaps, e)).orElse(e);
+            LogStream.Gaps gaps = log.findGaps().orElseThrow(() -> e);
+            absentHolders.addAll(gaps.holderIds());
+            if (!gaps.lacksOnlyRetained()) {
+                throw gaps.nodeIds().isEmpty() ? e : withNodeNames(gaps, e);
+            }
         }
     }
 
-    /// The exit code remains Docker's.
-    private BeltException withNodeNames(LogStream.Gaps gaps, BeltException failure) {
-        var ids = new HashSet<>(gaps.nodeIds());
+    private String names(Collection<String> nodeIds) {
+        var ids = new HashSet<>(nodeIds);
         var names = new ArrayList<String>();
         for (NodeSummary node : client.nodes().list()) {
             if (ids.remove(node.id())) {
@@ -278,12 +291,17 @@ public final class LogPrinter {
             }
         }
         names.addAll(ids);
+        return NameRanges.of(names);
+    }
+
+    /// The exit code remains Docker's.
+    private BeltException withNodeNames(LogStream.Gaps gaps, BeltException failure) {
         String others = gaps.otherReasons();
         var named =
                 new BeltException.OperationFailed(
                                 ClientProblem.FAILED,
                                 "the log is incomplete because nodes are not available: "
-                                        + NameRanges.of(names),
+                                        + names(gaps.nodeIds()),
                                 failure)
                         .withRemedy("belt node ls");
         return others.isEmpty() ? named : named.withDetail(others);
@@ -291,7 +309,7 @@ public final class LogPrinter {
 
     /// @return false if the reader of a pipe has exited
     private boolean printLine(String taskId, boolean error, String text) {
-        PrintStream to = error ? err : out;
+        PrintStream to = error ? err : call.io().out();
         to.println(prefixed ? prefixes.of(taskId) + "    | " + text : text);
         return !to.checkError();
     }

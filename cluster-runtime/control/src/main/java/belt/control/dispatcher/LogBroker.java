@@ -7,6 +7,7 @@ import belt.model.RetainedLogs;
 import belt.model.ServiceId;
 import belt.model.TaskId;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -82,13 +83,19 @@ public final class LogBroker {
         if (retained != null) {
             nodes.addAll(holders.nodesOf(retained.service()));
         }
+        var absentHolders = new ArrayList<String>();
         for (NodeId node : nodes) {
             NodeLink link = links.get(node);
-            if (link == null) {
+            if (link != null) {
+                reachable.put(node, link);
+            } else if (tasks.containsKey(node)) {
                 subscription.missing.add("node " + node + " is not available");
             } else {
-                reachable.put(node, link);
+                absentHolders.add(node.value());
             }
+        }
+        if (!absentHolders.isEmpty()) {
+            subscription.missing.add(RetainedLogs.UNAVAILABLE + String.join(" ", absentHolders));
         }
         subscription.open.addAll(reachable.keySet());
         if (reachable.isEmpty()) {

@@ -80,7 +80,7 @@ class LogBrokerTest {
 
         broker.disconnected(NODE);
         readRetained(broker, web);
-        assertThat(ends.getLast()).containsExactly("node n is not available");
+        assertThat(ends.getLast()).containsExactly(RetainedLogs.UNAVAILABLE + "n");
         broker.nodeRemoved(NODE);
         readRetained(broker, web);
         assertThat(ends.getLast()).isEmpty();

@@ -181,7 +181,6 @@ public final class LogsApi {
 
     /// @return ends the subscription
     private Runnable readOnce(Selection selection, LogSource.Request wanted, LogLines lines) {
-
         List<String> missing = new ArrayList<>();
         Map<String, Task> byLog = new LinkedHashMap<>();
         long unscheduled = 0;
