@@ -57,9 +57,13 @@ public final class RouteReport {
         }
         for (RouteState each : call.out().structured() ? List.<RouteState>of() : states) {
             ProjectMaintenance own = maintenance.get(projects.getOrDefault(each.service(), ""));
-            describe(each, own != null && own.affects(each.route())).ifPresent(call.out()::line);
+            describe(each, own != null && own.state().closes(each.route()))
+                    .ifPresent(call.out()::line);
         }
-        maintenance.values().forEach(each -> each.findNotice().ifPresent(call.out()::warnOnce));
+        maintenance
+                .values()
+                .forEach(
+                        each -> MaintenanceNotice.find(call, each).ifPresent(call.out()::warnOnce));
         List<RouteState> down = states.stream().filter(fails).toList();
         if (!down.isEmpty()) {
             throw new BeltException.OperationFailed(

@@ -4,6 +4,7 @@ import belt.cli.command.Call;
 import belt.cli.command.Execution;
 import belt.cli.command.Opt;
 import belt.cli.command.Spec;
+import belt.cli.command.service.MaintenanceNotice;
 import belt.cli.output.Result;
 import belt.cli.problem.CliProblem;
 import belt.client.ClusterClient;
@@ -160,7 +161,8 @@ public final class MaintenanceRun {
                                             "maintenance",
                                             project,
                                             result.state().isOn() ? "on" : "off"),
-                                    result.findNotice().orElse(project + " is not in maintenance"));
+                                    MaintenanceNotice.find(call, result)
+                                            .orElse(project + " is not in maintenance"));
                 });
     }
 

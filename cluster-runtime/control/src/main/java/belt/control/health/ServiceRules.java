@@ -108,10 +108,9 @@ record ServiceRules(
         ServiceFacts.Counts backends = tasks.counts(view, service);
         boolean needsBackend =
                 route.redirect().isEmpty()
-                        && view.find(Maintenance.KIND, service.spec().project())
-                                        .orElse(Maintenance.OFF)
-                                        .coverage(route)
-                                != Maintenance.Coverage.ALL;
+                        && !view.find(Maintenance.KIND, service.spec().project())
+                                .orElse(Maintenance.OFF)
+                                .closes(route);
         // Only the proxy can tell whether a task on a down node still responds.
         if (backends.running() == 0
                 && needsBackend

@@ -61,7 +61,7 @@ final class ProtectedPaths {
                 .map(hostTest)
                 .distinct()
                 .forEach(test -> lines.add("acl protected " + test));
-        MALFORMED.forEach(test -> lines.add("acl malformed " + test));
+        lines.addAll(malformedAcl());
         lines.add(reject + "protected !{ path,url_dec -m beg / } || protected malformed");
         // Some frameworks prefer these headers to the request's path.
         lines.add("http-request del-header '^x.(original|rewrite).url$' -m reg if protected");
@@ -78,6 +78,11 @@ final class ProtectedPaths {
             }
         }
         return lines;
+    }
+
+    /// Defines the ACL `malformed`. It does not match a path that cannot be decoded.
+    static List<String> malformedAcl() {
+        return MALFORMED.stream().map(test -> "acl malformed " + test).toList();
     }
 
     /// Whether the path can affect which route a request for this route's host takes.

@@ -158,7 +158,7 @@ final class ProxyKeeper implements Duty {
                                         ProxyConfig.admission())));
         config.maintenance()
                 .files()
-                .forEach((path, page) -> configs.add(file(FileKind.CONFIG, path, page)));
+                .forEach((path, text) -> configs.add(file(FileKind.CONFIG, path, text)));
         return ProxySpec.of(config, secrets, configs, placement);
     }
 

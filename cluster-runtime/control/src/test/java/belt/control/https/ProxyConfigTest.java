@@ -475,16 +475,23 @@ class ProxyConfigTest {
         route("wild_office", "host=w.test path=/office port=8001 https=false allow=192.0.2.1");
         route("wild_stopped", "host=stopped.test port=8003 https=false");
         route("wild_certified", "host=shop.org port=8001");
+        route("plain_status", "host=plain.test path=/status port=8001 https=false");
         route("other", "host=w.test path=/other port=8001 https=false");
         world.put(
                 Maintenance.KIND,
                 "wild",
                 Maintenance.OFF
                         .switched(true, List.of())
-                        .switched(false, List.of(RoutePrefix.parse("open.shop.test")))
+                        .switched(
+                                false,
+                                List.of(
+                                        RoutePrefix.parse("open.shop.test"),
+                                        RoutePrefix.parse("w.test/open")))
                         .withResponse(
                                 new Response(
-                                        page, Duration.ofMinutes(10), List.of("127.0.0.4/31"))));
+                                        page,
+                                        Duration.ofMinutes(10),
+                                        List.of("2001:db8::/32", "127.0.0.4/31"))));
         // The route /api has been removed, and grpc.shop.test belongs to another project.
         world.put(
                 Maintenance.KIND,
@@ -524,6 +531,22 @@ class ProxyConfigTest {
         127.0.0.1 w.test /.well-known/belt/health 200
         127.0.0.1 plain.test /api 503
         127.0.0.1 plain.test /apis 200
+        127.0.0.1 plain.test /API/x 503
+        127.0.0.1 plain.test //api 503
+        127.0.0.1 plain.test /%61pi 503
+        127.0.0.1 plain.test /api;x 503
+        127.0.0.1 plain.test /;x/api.json 503
+        127.0.0.1 plain.test /%5capi 503
+        127.0.0.1 plain.test /index.php/api 503
+        127.0.0.1 plain.test /%61pi/%zz 503
+        127.0.0.1 plain.test /status/../api 503
+        127.0.0.1 plain.test /status/api 200
+        127.0.0.1 plain.test /files/a%2Fb 200
+        127.0.0.1 w.test /open/x 200
+        127.0.0.1 w.test /opener 503
+        127.0.0.1 w.test /open/%2e%2e/x 503
+        127.0.0.5 w.test /open/../x 200
+        127.0.0.1 w.test /other/../x 200
         """
                 .lines()
                 .map(line -> line.split(" ", -1))

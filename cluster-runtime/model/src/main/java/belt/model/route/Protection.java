@@ -14,9 +14,13 @@ public record Protection(String basicAuth, List<String> allow) {
     public static final Protection NONE = new Protection("", List.of());
 
     private static final String OCTET = "(?:0|[1-9][0-9]{0,2})";
+
+    /// Java also accepts longer groups with leading zeros, with which HAProxy does not start.
+    private static final String GROUP = "[0-9a-fA-F]{0,4}";
+
     private static final Pattern RANGE =
             Pattern.compile(
-                    "((?:%1$s\\.){3}%1$s|[0-9a-fA-F]*:[0-9a-fA-F:]+)(?:/(%1$s))?".formatted(OCTET));
+                    "((?:%1$s\\.){3}%1$s|(?:%2$s:){2,8}%2$s)(?:/(%1$s))?".formatted(OCTET, GROUP));
 
     public Protection {
         allow = allow.stream().map(Protection::range).toList();

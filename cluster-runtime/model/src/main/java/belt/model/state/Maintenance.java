@@ -83,8 +83,14 @@ public record Maintenance(boolean wholeProject, List<Rule> rules, Response respo
         return wholeProject || rules.stream().anyMatch(Rule::on);
     }
 
-    public Coverage coverage(Route route) {
-        return coverage(RoutePrefix.of(route));
+    /// Whether the route's own address gets the page. Those below it may differ.
+    public boolean closes(Route route) {
+        RoutePrefix prefix = RoutePrefix.of(route);
+        return rules.reversed().stream()
+                .filter(rule -> rule.prefix().contains(prefix))
+                .findFirst()
+                .map(Rule::on)
+                .orElse(wholeProject);
     }
 
     public Coverage coverage(RoutePrefix prefix) {

@@ -9,6 +9,7 @@ import belt.model.state.Maintenance.Response;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -28,6 +29,16 @@ class MaintenanceRulesTest {
         assertThat(product("a.shop.test *.shop.test", "/api /api/v1")).allMatch(prefix::contains);
         assertThat(product("shop.test a.b.shop.test", "/api")).noneMatch(prefix::overlaps);
         assertThat(product("a.shop.test", "/ /apis")).noneMatch(prefix::contains);
+    }
+
+    @Test
+    void aClosedPathLeavesTheRouteAboveItOpen() {
+        Route root = Route.of(Map.of("belt.route.1.host", "a.test")).getFirst();
+        List<RoutePrefix> api = List.of(RoutePrefix.parse("a.test/api"));
+
+        assertThat(Maintenance.OFF.switched(true, api).closes(root)).isFalse();
+        assertThat(Maintenance.OFF.switched(true, List.of()).switched(false, api).closes(root))
+                .isTrue();
     }
 
     /// Compares the rules with a set of addresses that is switched directly.
@@ -81,6 +92,8 @@ class MaintenanceRulesTest {
                 .isThrownBy(() -> new Response("ä".repeat(32_769), minute, List.of()));
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> new Response("", minute, List.of("10.0.0.1\nbind :22")));
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> new Response("", minute, List.of("00001::1")));
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> new Response("", minute.negated(), List.of()));
         assertThatIllegalArgumentException().isThrownBy(() -> RoutePrefix.parse("a.test/a }"));

@@ -143,7 +143,7 @@ public record MaintenanceSwitch(Apis apis, Polling polling, Reporter out) {
                         .collect(Collectors.toSet());
         routed(client, maintenance.project()).stream()
                 .flatMap(service -> service.spec().routes().stream())
-                .filter(route -> route.https() && maintenance.affects(route))
+                .filter(route -> route.https() && maintenance.state().closes(route))
                 .map(Route::host)
                 .distinct()
                 .filter(host -> !certified.contains(host))

@@ -2,9 +2,9 @@ package belt.operations.applications.service;
 
 import belt.client.ClusterClient;
 import belt.client.Read;
-import belt.model.route.Route;
 import belt.model.state.Maintenance;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /// Whether a project is in maintenance, in the words of the commands that show it.
@@ -25,17 +25,17 @@ public record ProjectMaintenance(String project, Maintenance state) {
                                 .orElse(Maintenance.OFF));
     }
 
-    /// Whether some requests for the route get the page.
-    public boolean affects(Route route) {
-        return state.coverage(route) != Maintenance.Coverage.NONE;
-    }
-
     /// Empty if it is off.
-    public Optional<String> findNotice() {
+    ///
+    /// @param recommended adds the options that select the cluster to a command
+    public Optional<String> findNotice(UnaryOperator<String> recommended) {
         return state.isOn()
                 ? Optional.of(
-                        "%s is in maintenance (%s); to end it, run belt stack maintenance off %1$s"
-                                .formatted(project, scope()))
+                        "%s is in maintenance (%s); to end it, run %s"
+                                .formatted(
+                                        project,
+                                        scope(),
+                                        recommended.apply("belt stack maintenance off " + project)))
                 : Optional.empty();
     }
 

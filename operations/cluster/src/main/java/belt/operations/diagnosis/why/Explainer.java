@@ -47,6 +47,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /// Finds the service, task or node that a name means, and asks the cluster what keeps it from working.
@@ -349,8 +350,9 @@ public final class Explainer {
         }
         var maintenance = ProjectMaintenance.of(client, service.spec().project());
         return maintenance
-                .findNotice()
-                .filter(_ -> service.spec().routes().stream().anyMatch(maintenance::affects));
+                .findNotice(UnaryOperator.identity())
+                .filter(_ ->
+                        service.spec().routes().stream().anyMatch(maintenance.state()::closes));
     }
 
     private Explanation task(TaskSummary task) {
