@@ -90,8 +90,9 @@ class MaintenancePageTest {
         }
         assertThat(proxies()).contains(true);
 
-        assertThat(belt(0, "compose maintenance off b.test"))
-                .contains("(all routes, except b.test/)");
+        assertThat(belt(0, "-c demo compose maintenance off b.test"))
+                .contains(
+                        "(all routes, except b.test/)", "belt -c demo stack maintenance off shop");
         BeltRun pipeline = world.pipeline(checkout, "deploy");
         pipeline.belt(0, "stack", "maintenance", "off", "shop");
         assertThat(pipeline.out).isEqualTo("shop is not in maintenance\n");
@@ -124,11 +125,14 @@ class MaintenancePageTest {
                         "rm -f",
                         "rollback",
                         "pull",
-                        "build",
                         "exec web true",
                         "down")) {
             assertThat(belt(10, "compose " + words)).contains("belongs to environment production");
         }
+        belt(10, "compose cp web:/a .");
+        Files.writeString(folder.resolve("Dockerfile"), "FROM scratch");
+        Files.writeString(folder.resolve("built.yaml"), "name: shop\nservices: {web: {build: .}}");
+        belt(10, "compose -f built.yaml build");
         belt(10, "stack maintenance on shop");
         assertThat(belt(0, "history")).doesNotContain("maintenance");
 

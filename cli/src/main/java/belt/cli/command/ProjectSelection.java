@@ -29,10 +29,6 @@ public final class ProjectSelection {
                 || List.of("stack deploy", "stack config", "port-forward").contains(name);
     }
 
-    public static boolean deploys(Spec spec) {
-        return DEPLOYING.contains(spec.name());
-    }
-
     /// Applies the settings of the cluster file that names the selected cluster.
     public static Call apply(Call call) {
         if (!concerns(call.spec()) || call.io().project().isPresent()) {
@@ -99,7 +95,7 @@ public final class ProjectSelection {
     /// A missing file may have set the project's name, files or profiles. A command that changes something must not use the defaults instead.
     private static boolean needsVariableFiles(Call call, ProjectSettings settings) {
         String name = call.spec().name();
-        return deploys(call.spec())
+        return DEPLOYING.contains(name)
                 || (!EnvironmentSelection.reads(call)
                         && !name.equals("port-forward")
                         && settings.name().isEmpty()

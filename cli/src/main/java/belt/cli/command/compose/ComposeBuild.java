@@ -70,6 +70,7 @@ final class ComposeBuild implements Command {
             call.out().say("no services to build");
             return Exit.DONE;
         }
+        project.requireSelectedEnvironment(call);
         ImageBuilds builder =
                 new ApplicationsWiring(call.invocation())
                         .imageBuilds(application.logins().sendable());

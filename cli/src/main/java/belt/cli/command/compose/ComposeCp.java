@@ -8,6 +8,7 @@ import belt.cli.command.Spec;
 import belt.cli.command.swarm.TaskConsole;
 import belt.cli.problem.CliProblem;
 import belt.client.ClusterClient;
+import belt.client.Read;
 import belt.client.ServiceSummary;
 import belt.client.TaskSummary;
 import belt.core.BeltException;
@@ -81,7 +82,11 @@ final class ComposeCp implements Command {
         }
         project.requireUnambiguousCluster(call);
         String key = from.isLocal() ? to.service() : from.service();
-        List<TaskSummary> tasks = containers(call, key);
+        List<TaskSummary> tasks;
+        try (var _ = call.apis().readAhead(List.of(Read.SERVICES))) {
+            project.requireSelectedEnvironment(call);
+            tasks = containers(call, key);
+        }
         if (from.isStream() && tasks.size() > 1) {
             throw new BeltException.InvalidInput(
                     CliProblem.BAD_ARGUMENTS,

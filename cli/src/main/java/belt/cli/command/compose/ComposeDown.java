@@ -86,6 +86,7 @@ final class ComposeDown implements Command {
         project.requireUnambiguousCluster(call);
         String name = project.name(call);
         ClusterClient manager = call.apis().manager().client();
+        project.requireSelectedEnvironment(call);
         manager.deployments().requireSupport();
         Adopter adopter = new ApplicationsWiring(call.invocation()).adopter();
         if (adopter.findUnfinished(name).isPresent()) {

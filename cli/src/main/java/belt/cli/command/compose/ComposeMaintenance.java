@@ -32,6 +32,7 @@ final class ComposeMaintenance implements Command {
     public int run(Call call) throws InterruptedException {
         MaintenanceRun.Request request = maintenance.parse(call, 1);
         project.requireUnambiguousCluster(call);
+        project.requireSelectedEnvironment(call);
         return maintenance.run(call, project.name(call), request);
     }
 }

@@ -67,6 +67,7 @@ final class ComposePull implements Command {
                         call.has(includeDeps)
                                 ? ServiceGraph.of(compose).withDependencies(named)
                                 : named);
+        project.requireSelectedEnvironment(call);
         ImagePulls pulls = new ApplicationsWiring(call.invocation()).imagePulls(stack);
         if (call.out().structured()) {
             call.out().expectResults();

@@ -37,6 +37,7 @@ final class ComposeRollback implements Command {
     public int run(Call call) throws InterruptedException {
         if (!rollback.lists(call)) {
             project.requireUnambiguousCluster(call);
+            project.requireSelectedEnvironment(call);
         }
         return rollback.run(call, project.name(call));
     }

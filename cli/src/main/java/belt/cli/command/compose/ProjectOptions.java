@@ -2,7 +2,6 @@ package belt.cli.command.compose;
 
 import belt.cli.command.Call;
 import belt.cli.command.Opt;
-import belt.cli.command.ProjectSelection;
 import belt.cli.command.Spec;
 import belt.client.ClusterClient;
 import belt.client.ServiceSummary;
@@ -168,17 +167,18 @@ public final class ProjectOptions {
         }
     }
 
-    /// For subcommands that change the project or run something in it. Also refuses a project of another environment.
-    public void requireUnambiguousCluster(Call call) throws InterruptedException {
+    /// For subcommands that change the project or run something in it.
+    public void requireUnambiguousCluster(Call call) {
         ProjectCluster.requireUnambiguous(call, () -> directory(call));
-        // Deployments and stored secrets check the label in the state that they plan with.
-        if (call.spec().name().startsWith("compose ") && !ProjectSelection.deploys(call.spec())) {
-            String project = name(call);
-            EnvironmentLabel.requireSelected(
-                    call.apis().recentManager().services().list(),
-                    project,
-                    call.io().environment().environmentName());
-        }
+    }
+
+    /// Refuses a project of another environment. Deployments and stored secrets check that in the state that they plan with.
+    void requireSelectedEnvironment(Call call) throws InterruptedException {
+        String project = name(call);
+        EnvironmentLabel.requireSelected(
+                call.apis().recentManager().services().list(),
+                project,
+                call.io().environment().environmentName());
     }
 
     DeployedProject deployed(Call call) {

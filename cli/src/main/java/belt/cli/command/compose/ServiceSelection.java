@@ -3,6 +3,7 @@ package belt.cli.command.compose;
 import belt.cli.command.Call;
 import belt.cli.output.Result;
 import belt.client.ClusterClient;
+import belt.client.Read;
 import belt.client.ServiceSummary;
 import belt.operations.applications.compose.Compose;
 import belt.operations.applications.compose.ServiceGraph;
@@ -34,6 +35,14 @@ record ServiceSelection(
     static ServiceSelection of(Call call, ProjectOptions project, Related related)
             throws InterruptedException {
         project.requireUnambiguousCluster(call);
+        try (var _ = call.apis().readAhead(List.of(Read.SERVICES))) {
+            project.requireSelectedEnvironment(call);
+            return select(call, project, related);
+        }
+    }
+
+    private static ServiceSelection select(Call call, ProjectOptions project, Related related)
+            throws InterruptedException {
         DeployedProject deployed = project.deployed(call);
         ClusterClient manager = call.apis().manager().client();
         boolean nameOnly = project.isNameOnly(call);
