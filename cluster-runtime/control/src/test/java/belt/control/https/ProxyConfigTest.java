@@ -473,6 +473,7 @@ class ProxyConfigTest {
         route("wild_plain", "host=w.test port=8001 https=false");
         route("wild_admin", "host=w.test path=/admin port=8001 https=false basic_auth=users");
         route("wild_office", "host=w.test path=/office port=8001 https=false allow=192.0.2.1");
+        route("wild_divided", "host=v.test port=8001 https=false");
         route("wild_stopped", "host=stopped.test port=8003 https=false");
         route("wild_certified", "host=shop.org port=8001");
         route("plain_status", "host=plain.test path=/status port=8001 https=false");
@@ -486,7 +487,7 @@ class ProxyConfigTest {
                                 false,
                                 List.of(
                                         RoutePrefix.parse("open.shop.test"),
-                                        RoutePrefix.parse("w.test/open")))
+                                        RoutePrefix.parse("v.test/open")))
                         .withResponse(
                                 new Response(
                                         page,
@@ -542,11 +543,10 @@ class ProxyConfigTest {
         127.0.0.1 plain.test /status/../api 503
         127.0.0.1 plain.test /status/api 200
         127.0.0.1 plain.test /files/a%2Fb 200
-        127.0.0.1 w.test /open/x 200
-        127.0.0.1 w.test /opener 503
-        127.0.0.1 w.test /open/%2e%2e/x 503
-        127.0.0.5 w.test /open/../x 200
-        127.0.0.1 w.test /other/../x 200
+        127.0.0.1 v.test /open/x 200
+        127.0.0.1 v.test /opener 503
+        127.0.0.1 v.test /open/%2e%2e/x 503
+        127.0.0.5 v.test /open/../x 200
         """
                 .lines()
                 .map(line -> line.split(" ", -1))
