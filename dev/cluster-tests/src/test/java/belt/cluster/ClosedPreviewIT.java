@@ -10,6 +10,8 @@ import org.junit.jupiter.api.Test;
 /// A preview with data reaches nothing through the proxy or its node, and a node that misses its removal catches up.
 @Tag("full")
 class ClosedPreviewIT extends SharedCluster {
+    private static final long CAP_NET_RAW = 1 << 13;
+
     private static final String FILE =
             """
             name: shop
@@ -83,13 +85,18 @@ class ClosedPreviewIT extends SharedCluster {
         assertThat(sh.ok("belt compose -p shop-copy exec -T web busybox cat /data/rows"))
                 .isEqualTo("order");
         assertThat(reaches("shop-copy", "web")).isEqualTo("yes");
+        String task = sh.ok("belt compose exec -T web busybox hostname -i");
         for (String server :
-                List.of("belt-proxy", sh.ok("belt ip node1"), sh.ok("belt ip node2"))) {
+                List.of(task, "belt-proxy", sh.ok("belt ip node1"), sh.ok("belt ip node2"))) {
             assertThat(reaches("shop", server)).as("%s from the shop", server).isEqualTo("yes");
             assertThat(reaches("shop-copy", server))
                     .as("%s from the preview", server)
                     .isEqualTo("no");
         }
+        String status =
+                sh.ok("belt compose -p shop-copy exec -T web busybox grep CapBnd /proc/1/status");
+        assertThat(Long.parseLong(status.replaceFirst("CapBnd:\\s*", ""), 16) & CAP_NET_RAW)
+                .isZero();
         assertThat(
                         sh.run("belt docker service update -d --publish-add 8080:80 shop-copy_web")
                                 .err())

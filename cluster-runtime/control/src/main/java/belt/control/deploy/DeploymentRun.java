@@ -13,6 +13,7 @@ import belt.model.deploy.Report;
 import belt.model.deploy.TimeLimit;
 import belt.model.deploy.request.DeploymentRequest;
 import belt.model.deploy.request.DeploymentStep;
+import belt.model.state.ProjectPreview;
 import belt.store.Action;
 import belt.store.ChangeAuthor;
 import belt.store.Proposer;
@@ -245,6 +246,13 @@ final class DeploymentRun {
 
     private Optional<Beginning> findBeginning(View view, Steps steps) {
         DeploymentState state = steps.writer().state();
+        view.find(ProjectPreview.KIND, state.header().stack())
+                .filter(_ -> state.header().kind() != DeploymentKind.REMOVAL)
+                .flatMap(preview -> preview.findLateness(context.clock().instant()))
+                .ifPresent(reason -> {
+                    throw new Failed(
+                            new Failure(Failure.Kind.CANCELED, reason).withRemedy("belt stack ls"));
+                });
         var turns = new Turns(view, id, state, steps.request());
         Turns.Obstacle obstacle = turns.findObstacle().orElse(null);
         List<Action> stops = turns.stopEarlier();

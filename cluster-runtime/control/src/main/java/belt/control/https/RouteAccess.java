@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -47,11 +48,14 @@ record RouteAccess(SortedMap<String, UserList> users, List<String> closedSubnets
                         .toList());
     }
 
-    /// The proxy's address on the network of a closed preview would lead that preview to every route.
+    /// The proxy would lead a closed preview to every route. A neighbor can also connect to the proxy's link-local address, and to its
+    /// addresses on other networks. No visitor has such a source address, because the proxy's replies would not reach it.
     List<String> frontendRules() {
-        return closedSubnets.stream()
-                .map(subnet -> "tcp-request connection reject if { dst " + subnet + " }")
-                .toList();
+        return closedSubnets.isEmpty()
+                ? List.of()
+                : Stream.concat(closedSubnets.stream(), Stream.of("fe80::/10"))
+                        .map(subnet -> "tcp-request connection reject if { src " + subnet + " }")
+                        .toList();
     }
 
     private static Optional<UserList> find(View view, String name) {

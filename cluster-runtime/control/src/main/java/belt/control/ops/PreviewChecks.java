@@ -3,7 +3,6 @@ package belt.control.ops;
 import belt.control.problem.ControlProblem;
 import belt.control.volume.PreviewDisks;
 import belt.core.BeltException;
-import belt.core.Durations;
 import belt.core.StackLabel;
 import belt.model.FileKind;
 import belt.model.FileSpec;
@@ -30,11 +29,11 @@ import belt.model.state.ProjectPreview.State;
 import belt.store.Action;
 import belt.store.View;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -44,8 +43,6 @@ import java.util.stream.Stream;
 record PreviewChecks(View view) {
     /// Of each kind, so that the record stays small.
     private static final int MAX_HOLDINGS = 500;
-
-    private static final Duration LATE_DEPLOYMENTS = Duration.ofHours(1);
 
     /// The version of the preview that has a stack's name, or had it; 0 if there is none.
     long version(String stack) {
@@ -70,13 +67,24 @@ record PreviewChecks(View view) {
         namesIn(named).forEach(name -> requireUnreserved(subject, stack, name));
         ProjectPreview preview = view.preview(stack).orElse(null);
         if (preview == null) {
-            requireNoRecentPreview(subject, stack, now);
+            view.find(ProjectPreview.KIND, stack)
+                    .flatMap(removed -> removed.findLateness(now))
+                    .ifPresent(reason -> {
+                        throw refusal(subject + " cannot be stored: " + reason);
+                    });
             return stack.equals(former) ? List.of() : requireNoPreview(stack);
         }
         requireDeployable(preview, subject, spec.name());
         Confined<ServiceSpec> confined = Confinement.of(preview.request()).confine(named);
         if (!confined.dropped().isEmpty()) {
             throw forbidden(preview, subject, confined.dropped());
+        }
+        if (!Objects.requireNonNull(confined.spec())
+                .container()
+                .capabilityDrop()
+                .equals(spec.container().capabilityDrop())) {
+            throw forbidden(
+                    preview, subject, List.of("the capability NET_RAW, unless it is in cap_drop"));
         }
         filesOf(spec).forEach(file -> requireUsable(preview, subject, file));
         spec.container().mounts().stream()
@@ -166,19 +174,6 @@ record PreviewChecks(View view) {
                 new Action.PutResource(
                         ProjectPreview.KIND.encode(preview.stack(), preview),
                         version(preview.stack())));
-    }
-
-    /// A deployment that comes too late for its preview would create a project that never expires.
-    private void requireNoRecentPreview(String subject, String stack, Instant now) {
-        view.resource(ProjectPreview.KIND, stack)
-                .filter(stored -> ProjectPreview.KIND.decode(stored).times().seeded() != null)
-                .map(stored -> ProjectPreview.KIND.decode(stored).times().ended())
-                .filter(ended -> now.isBefore(ended.plus(LATE_DEPLOYMENTS)))
-                .ifPresent(_ -> {
-                    throw refusal(
-                            "%s cannot be stored: the preview %s has expired or was removed, and for %s its name is only available to another preview"
-                                    .formatted(subject, stack, Durations.text(LATE_DEPLOYMENTS)));
-                });
     }
 
     /// Changes nothing, but conflicts if a preview of this name has been opened.

@@ -9,6 +9,7 @@ import belt.model.Network;
 import belt.model.NetworkSpec;
 import belt.model.project.Confinement;
 import belt.model.state.ProjectPreview;
+import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
@@ -32,14 +33,17 @@ class ClosedPreviewTest {
                                 "pr_default",
                                 "route.1.host=pr.shop.test",
                                 "route.1.basic_auth=staff")
-                        .withLabel(StackLabel.NAME, "pr"));
+                        .withLabel(StackLabel.NAME, "pr")
+                        .changeContainer(
+                                container -> container.capabilityDrop(List.of("NET_RAW"))));
         world.keepProxy();
 
         assertThat(world.proxy().spec().task().networks())
                 .anyMatch(each -> each.target().equals(network.id()));
         assertThat(world.configuration().lines().filter(line -> line.contains("connection reject")))
                 .containsExactly(
-                        "    tcp-request connection reject if { dst %s }"
-                                .formatted(network.subnets().getFirst().range()));
+                        "    tcp-request connection reject if { src %s }"
+                                .formatted(network.subnets().getFirst().range()),
+                        "    tcp-request connection reject if { src fe80::/10 }");
     }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import belt.control.ops.RouteChecks;
+import belt.control.project.PreviewCluster;
 import belt.core.Deadline;
 import belt.core.StackLabel;
 import belt.core.testkit.Needs;
@@ -18,6 +19,7 @@ import belt.model.route.ProxyLabels;
 import belt.model.route.RoutePrefix;
 import belt.model.state.Maintenance;
 import belt.model.state.Maintenance.Response;
+import belt.model.state.ProjectPreview;
 import belt.model.state.ProxySettings;
 import belt.store.Action;
 import java.io.IOException;
@@ -51,6 +53,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ProxyConfigTest {
     private static final String HAPROXY = System.getProperty("belt.haproxy", "/usr/sbin/haproxy");
 
+    private static final String PREVIEW_SUBNET = "10.9.9.0/24";
     private static final String APPLICATION =
             """
 
@@ -122,7 +125,9 @@ class ProxyConfigTest {
                 folder.resolve("haproxy.cfg"),
                 Pattern.compile(" [0-9.]*:(\\d+)")
                         .matcher(
-                                world.configuration().replace("feature(LUA)", luaCondition)
+                                world.configuration()
+                                                .replace("feature(LUA)", luaCondition)
+                                                .replace(PREVIEW_SUBNET, "127.0.9.0/24")
                                         + APPLICATION)
                         .replaceAll(address ->
                                 " 127.0.0.1:" + port(Integer.parseInt(address.group(1)))));
@@ -300,6 +305,33 @@ class ProxyConfigTest {
                         """
                         {"client":"192.0.2.1","peer":"127.0.0.2","host":"a.shop.test","method":"GET","path":"\\/a","status":200,\
                         """);
+    }
+
+    @Test
+    void servesAClosedPreviewButRejectsItsConnections() throws Exception {
+        world.network("pr_default", PREVIEW_SUBNET);
+        world.services.create(
+                routed(
+                                "pr_web",
+                                "pr_default",
+                                "route.1.host=pr.test",
+                                "route.1.port=8001",
+                                "route.1.https=false")
+                        .withLabel(StackLabel.NAME, "pr"));
+        world.put(
+                ProjectPreview.KIND,
+                "pr",
+                PreviewCluster.ready("pr", world.cluster.clock.instant()));
+        start(new ProxySettings(List.of(), List.of("127.0.0.3"), false));
+
+        String request = "GET / HTTP/1.0\r\nHost: plain.test\r\n\r\n";
+        assertThat(curl("http://pr.test/")).isEqualTo("127.0.0.1 http 1");
+        assertThat(curl("https://a.shop.test/")).isEqualTo("127.0.0.1 https 1");
+        assertThat(send("127.0.8.7", 80, request)).endsWith("\n127.0.8.7 http 1");
+        assertThat(send("127.0.0.3", 80, "PROXY TCP4 127.0.9.7 127.0.9.8 5000 80\r\n" + request))
+                .endsWith("\n127.0.9.7 http 1");
+        assertThat(send("127.0.9.7", 80, request)).isEmpty();
+        assertThat(curl("--interface", "127.0.9.7", "https://a.shop.test/")).startsWith("curl: ");
     }
 
     @Test

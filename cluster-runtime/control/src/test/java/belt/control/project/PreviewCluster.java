@@ -223,7 +223,11 @@ public final class PreviewCluster implements NodeSessions {
         return ServiceSpec.ofImage(stack + "_" + key, key + ":1")
                 .withLabels(of(stack))
                 .withClaims(Claims.NONE.withVolumes(names))
-                .changeContainer(container -> container.mounts(mounts))
+                .changeContainer(container ->
+                        container
+                                .mounts(mounts)
+                                .capabilityDrop(
+                                        stack.equals("shop") ? List.of() : List.of("NET_RAW")))
                 .changeTask(task ->
                         task.withNetworks(
                                 List.of(

@@ -61,38 +61,34 @@ class PreviewRulesTest {
 
     private static Map<String, UnaryOperator<ServiceSpec>> waysOut() {
         return Map.of(
-                "the network host", spec -> Specs.on(spec, "host"),
-                "the network bridge", spec -> Specs.on(spec),
+                "the network host",
+                spec -> Specs.on(spec, "host"),
+                "the network bridge",
+                spec -> Specs.on(spec),
                 "the published port 80/tcp",
-                        spec ->
-                                spec.withPorts(
-                                        List.of(
-                                                new PortConfig(
-                                                        "",
-                                                        Protocol.TCP,
-                                                        80,
-                                                        0,
-                                                        PublishMode.INGRESS))),
+                spec ->
+                        spec.withPorts(
+                                List.of(
+                                        new PortConfig(
+                                                "", Protocol.TCP, 80, 0, PublishMode.INGRESS))),
                 "a scheduled job",
-                        spec ->
-                                spec.withMode(new ServiceMode.ReplicatedJob(1, 1))
-                                        .withLabel("belt.schedule", "@daily"),
+                spec ->
+                        spec.withMode(new ServiceMode.ReplicatedJob(1, 1))
+                                .withLabel("belt.schedule", "@daily"),
                 "the node path /var/run/docker.sock",
-                        spec ->
-                                mounting(
-                                        spec, Mount.of("bind", "/var/run/docker.sock", "/s", true)),
+                spec -> mounting(spec, Mount.of("bind", "/var/run/docker.sock", "/s", true)),
                 "the setting privileged",
-                        spec -> spec.changeContainer(each -> each.privileged(true)),
+                spec -> spec.changeContainer(each -> each.privileged(true)),
                 "the capability NET_ADMIN",
-                        spec ->
-                                spec.changeContainer(
-                                        each -> each.capabilityAdd(List.of("NET_ADMIN"))),
+                spec -> spec.changeContainer(each -> each.capabilityAdd(List.of("NET_ADMIN"))),
+                "the capability NET_RAW",
+                spec -> spec.changeContainer(each -> each.capabilityDrop(List.of())),
                 "the log driver syslog",
-                        spec ->
-                                spec.changeTask(task ->
-                                        task.withLogDriver(new LogDriver("syslog", Map.of()))),
+                spec ->
+                        spec.changeTask(
+                                task -> task.withLogDriver(new LogDriver("syslog", Map.of()))),
                 "without basic_auth",
-                        spec -> spec.withLabel("belt.route.1.host", spec.project() + ".test"));
+                spec -> spec.withLabel("belt.route.1.host", spec.project() + ".test"));
     }
 
     @Test

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import belt.control.Specs;
+import belt.control.deploy.DeploymentOps;
 import belt.control.ops.ServiceOps;
 import belt.core.BeltException;
 import belt.core.Secret;
@@ -17,13 +18,19 @@ import belt.model.Service;
 import belt.model.ServiceSpec;
 import belt.model.VolumeIdentity;
 import belt.model.backup.BackupStatus;
+import belt.model.deploy.DeploymentKind;
+import belt.model.deploy.DeploymentState;
+import belt.model.deploy.request.DeploymentRequest;
+import belt.model.deploy.request.DeploymentStep;
 import belt.model.state.HostCertificate;
+import belt.model.state.Maintenance;
 import belt.model.state.PreviewRequest;
 import belt.model.state.ProjectPreview;
 import belt.model.state.ProjectPreview.Seed;
 import belt.model.state.ProjectPreview.State;
 import belt.model.state.StackReleases;
 import belt.store.Action;
+import belt.store.ChangeAuthor;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -61,6 +68,7 @@ class ProjectPreviewsTest {
         ServiceSpec web = shop.find("pr_web").orElseThrow().spec();
         assertThat(web.routes()).isEmpty();
         assertThat(web.ports()).isEmpty();
+        assertThat(web.container().capabilityDrop()).containsExactly("CAP_NET_RAW");
         assertThat(web.container().secrets())
                 .extracting(FileReference::name)
                 .containsExactly("pr_key");
@@ -213,6 +221,7 @@ class ProjectPreviewsTest {
                 new HostCertificate(
                         "pr.shop.test", new HostCertificate.Issued("ca"), never, never));
         shop.put(StackReleases.KIND, "pr", StackReleases.NONE);
+        shop.put(Maintenance.KIND, "pr", Maintenance.OFF.switched(true, List.of()));
         shop.pass(request.lifetime());
 
         assertThat(shop.await(request, State.REMOVED).notes()).isEmpty();
@@ -225,6 +234,43 @@ class ProjectPreviewsTest {
         assertThat(shop.<Boolean>read(view -> view.resources(ProjectPreview.KIND).isEmpty()))
                 .isTrue();
         shop.services.create(late);
+    }
+
+    @Test
+    void aDeploymentThatMissesItsPreviewLeavesNothingUnderTheName() {
+        List<String> before = shop.inventory();
+        PreviewRequest request = shop.open(request("pr", false, false, false));
+        shop.await(request, State.READY);
+        shop.previews.remove(request.id());
+        shop.await(request, State.REMOVED);
+
+        new DeploymentOps(shop.cluster.store, shop.cluster.log)
+                .submit(
+                        new DeploymentRequest(
+                                "toolate1",
+                                "pr",
+                                DeploymentKind.DEPLOYMENT,
+                                null,
+                                List.of(),
+                                List.of(
+                                        new DeploymentStep.StoreReleases(StackReleases.NONE),
+                                        new DeploymentStep.CreateNetwork(
+                                                NetworkSpec.overlay("pr_default")
+                                                        .withLabels(of("pr"))),
+                                        new DeploymentStep.CreateService(service("pr", "web"))),
+                                List.of(),
+                                request.limit()),
+                        new ChangeAuthor("ada", "belt compose up"));
+        IntStream.range(0, 3).forEach(_ -> shop.pass(Duration.ofSeconds(1)));
+
+        assertThat(
+                        shop.read(view -> view.find(DeploymentState.KIND, "toolate1"))
+                                .map(DeploymentState::failure)
+                                .orElseThrow()
+                                .message())
+                .contains("has expired or was removed");
+        assertThat(shop.inventory()).isEqualTo(before);
+        shop.await(shop.open(request("pr", false, false, false)), State.READY);
     }
 
     @Test

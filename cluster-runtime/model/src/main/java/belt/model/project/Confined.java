@@ -6,7 +6,8 @@ import org.jspecify.annotations.Nullable;
 /// A spec in the form that a preview allows.
 ///
 /// @param spec null if nothing of it may run there
-/// @param dropped what it has lost, each as a noun phrase such as `the published port 80/tcp`; empty if it needed no change
+/// @param dropped what it has lost, each as a noun phrase such as `the published port 80/tcp`; it omits the default
+///     capability `NET_RAW`, which every service of a closed preview loses
 public record Confined<T>(@Nullable T spec, List<String> dropped) {
     /// Precedes the name of a volume that the preview has replaced with one of its own.
     public static final String SHARED_VOLUME = "the shared volume ";

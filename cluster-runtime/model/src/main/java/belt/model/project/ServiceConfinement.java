@@ -32,10 +32,12 @@ final class ServiceConfinement {
     /// The others send the log over the node's network.
     private static final Set<String> LOCAL_LOGS = Set.of("", "json-file", "local", "none");
 
-    /// Those that the engine grants by default, and three that only concern the container's own processes.
+    /// Those that the engine grants by default except `NET_RAW`, and three that only concern the container's own processes.
     private static final Pattern HARMLESS_CAPABILITY =
             Pattern.compile(
-                    "(CAP_)?(AUDIT_WRITE|CHOWN|DAC_OVERRIDE|FOWNER|FSETID|KILL|MKNOD|NET_BIND_SERVICE|NET_RAW|SETFCAP|SETGID|SETPCAP|SETUID|SYS_CHROOT|IPC_LOCK|SYS_NICE|SYS_RESOURCE)");
+                    "(CAP_)?(AUDIT_WRITE|CHOWN|DAC_OVERRIDE|FOWNER|FSETID|KILL|MKNOD|NET_BIND_SERVICE|SETFCAP|SETGID|SETPCAP|SETUID|SYS_CHROOT|IPC_LOCK|SYS_NICE|SYS_RESOURCE)");
+
+    private static final Pattern RAW_SOCKETS = Pattern.compile("(?i)ALL|(CAP_)?NET_RAW");
 
     /// These proxies find services by their labels, and would send the source's visitors to the preview.
     private static final Pattern PROXY_LABEL = Pattern.compile("(traefik|caddy(_\\d+)?)(\\..*)?");
@@ -325,6 +327,14 @@ final class ServiceConfinement {
                         .deviceRequests(List.of())
                         .ociRuntime(container.ociRuntime().equals("runc") ? "runc" : "")
                         .privileges(weakened ? confined : given)
-                        .capabilityAdd(capabilities));
+                        .capabilityAdd(capabilities)
+                        .capabilityDrop(withRawSockets(container.capabilityDrop())));
+    }
+
+    /// With raw sockets, a task could use the proxy on its network as a router, or resolve external names from the proxy's address.
+    private static List<String> withRawSockets(List<String> denied) {
+        return denied.stream().anyMatch(RAW_SOCKETS.asMatchPredicate())
+                ? denied
+                : Stream.concat(denied.stream(), Stream.of("CAP_NET_RAW")).sorted().toList();
     }
 }

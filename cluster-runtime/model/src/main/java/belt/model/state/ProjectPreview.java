@@ -49,6 +49,8 @@ public record ProjectPreview(
     /// From its opening, including all extensions.
     public static final Duration MAX_LIFETIME = Duration.ofDays(30);
 
+    private static final Duration LATE_DEPLOYMENTS = Duration.ofHours(1);
+
     public enum State {
         /// Its name is reserved, and it owns nothing yet.
         RESERVED,
@@ -256,6 +258,20 @@ public record ProjectPreview(
     /// Whether its removal has begun, or is over.
     public boolean isEnding() {
         return state == State.REMOVING || state == State.LINGERING || state == State.REMOVED;
+    }
+
+    /// Why nothing can be deployed under its name after its end. A deployment that comes too late would leave objects that never expire.
+    public Optional<String> findLateness(Instant now) {
+        if (state != State.REMOVED) {
+            return Optional.of("the preview " + stack() + " is being removed")
+                    .filter(_ -> isEnding());
+        }
+        return Optional.ofNullable(times.ended())
+                .filter(ended ->
+                        times.seeded() != null && now.isBefore(ended.plus(LATE_DEPLOYMENTS)))
+                .map(_ ->
+                        "the preview %s has expired or was removed, and for %s its name is only available to another preview"
+                                .formatted(stack(), Durations.text(LATE_DEPLOYMENTS)));
     }
 
     /// Its ID in `belt op`.

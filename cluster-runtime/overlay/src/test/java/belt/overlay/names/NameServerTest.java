@@ -128,9 +128,14 @@ class NameServerTest {
     }
 
     private static NetworkDelivery network(String id, String name, boolean ingress) {
+        return network(id, name, ingress, false);
+    }
+
+    private static NetworkDelivery network(
+            String id, String name, boolean ingress, boolean internal) {
         var spec =
                 new NetworkSpec(
-                        name, Map.of(), "overlay", Map.of(), false, false, ingress, false,
+                        name, Map.of(), "overlay", Map.of(), internal, false, ingress, false,
                         "default", Map.of(), List.of(), "");
         return new NetworkDelivery(new Network(id, Meta.NEW, spec, 4097, List.of()), 4789);
     }
@@ -236,6 +241,28 @@ class NameServerTest {
     void otherNetworksAndTheIngressNetworkHaveNoNamesHere() throws IOException {
         for (String name : List.of("far", "far.other", "web.ingress")) {
             assertThat(ask(name, Type.A, false).getRcode()).as(name).isEqualTo(Rcode.SERVFAIL);
+        }
+    }
+
+    @Test
+    void onAnInternalNetworkNoQueryIsForwardedAlthoughTheProxyIsThere() throws IOException {
+        upstreams = List.of(loopback);
+        index.apply(
+                update(
+                        true,
+                        List.of(
+                                network(FRONT, "pr_default", false, true),
+                                network(BACK, "shop_back", false)),
+                        List.of(
+                                task(FRONT, "t-client", "client", true, "127.0.0.1", "client.1.t"),
+                                task(FRONT, "t-proxy", "proxy", true, "10.0.1.9", "proxy.1.t"),
+                                task(BACK, "t-proxy", "proxy", true, "10.0.2.9", "proxy.1.t")),
+                        List.of(service(BACK, "db", List.of("db"), "10.0.2.2"))));
+
+        // The upstream server never responds, so a forwarded query would end with SERVFAIL.
+        for (String name : List.of("example.test", "db", "db.shop_back")) {
+            assertThat(ask(name, Type.A, false).getRcode()).as(name).isEqualTo(Rcode.NXDOMAIN);
+            assertThat(ask(name, Type.TXT, true).getRcode()).as(name).isEqualTo(Rcode.NXDOMAIN);
         }
     }
 
