@@ -24,6 +24,12 @@ class DataFaultsIT {
 
     @Test
     @Tag("full")
+    void copiesOfTheDataLeaveTheirSourceUntouched() throws Exception {
+        run("restore-to@database,preview@database,preview+power-loss@files");
+    }
+
+    @Test
+    @Tag("full")
     void aNodeStartsAfterAPowerLossThatFollowsItsUpgrade() throws Exception {
         run("upgrade@database,scale+power-loss@database");
     }

@@ -99,10 +99,14 @@ final class Cluster {
     }
 
     String nodeOf(DataSet data) throws Exception {
+        return nodeOf(data.volume);
+    }
+
+    String nodeOf(String volume) throws Exception {
         return list("/belt/v1/claims").stream()
-                .filter(claim -> claim.text("Volume").equals(data.volume))
+                .filter(claim -> claim.text("Volume").equals(volume))
                 .findFirst()
-                .orElseThrow(() -> new AssertionError(data.volume + " has no claim"))
+                .orElseThrow(() -> new AssertionError(volume + " has no claim"))
                 .text("Hostname");
     }
 

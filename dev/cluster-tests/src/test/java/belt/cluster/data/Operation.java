@@ -15,6 +15,10 @@ enum Operation {
     MOVE(4),
     BACKUP(3),
     RESTORE(2),
+    /// A backup is restored to new volumes.
+    RESTORE_TO(1),
+    /// A preview is opened with the data of the backups, and expires.
+    PREVIEW(1),
     /// A deployment that takes a snapshot.
     MIGRATE(1),
     /// The rollback of such a deployment with its data.
@@ -57,6 +61,8 @@ enum Operation {
             case DEPLOY, REDEPLOY, MIGRATE, ROLLBACK_DATA ->
                     List.of(Fault.POWER_LOSS, Fault.KILL_BELT, Fault.KILL_BELTD, Fault.PARTITION);
             case DOCKER_DEPLOY, SCALE -> List.of(Fault.POWER_LOSS, Fault.KILL_BELTD);
+            case RESTORE_TO, PREVIEW ->
+                    List.of(Fault.POWER_LOSS, Fault.KILL_BELT, Fault.KILL_BELTD);
             default -> List.of();
         };
     }

@@ -38,6 +38,7 @@ final class StepRunner {
     private final ProjectActions project;
     private final MigrationActions migrations;
     private final FaultInjector injector;
+    private final CopyActions copies;
 
     /// How long each command last took without a fault. Faults are spread over this time.
     private final Map<Operation, Duration> durations = new EnumMap<>(Operation.class);
@@ -50,6 +51,7 @@ final class StepRunner {
         project = new ProjectActions(cluster, actions);
         migrations = new MigrationActions(cluster, actions);
         injector = new FaultInjector(cluster);
+        copies = new CopyActions(cluster, actions);
     }
 
     void adoptProject() throws Exception {
@@ -158,6 +160,10 @@ final class StepRunner {
             case DRAIN -> actions.drain(data, subject.source());
             case REBALANCE -> actions.rebalance(subject.source());
             case MOVE -> actions.move(data, subject.target());
+            case RESTORE_TO ->
+                    copies.restore(
+                            compose ? DataSet.FILES : data, subject.target(), step.isUndisturbed());
+            case PREVIEW -> copies.preview(compose ? DataSet.FILES : data, step.isUndisturbed());
             // beside a restore it is unknown which state a backup captures
             case BACKUP ->
                     step.operations().contains(Operation.RESTORE)
@@ -205,7 +211,7 @@ final class StepRunner {
                                     : subject.target();
                     // A restore away from an unreachable node cannot stop the writer there; the
                     // operator accepts that risk.
-                    case RESTORE -> subject.target();
+                    case RESTORE, RESTORE_TO, PREVIEW -> subject.target();
                     default -> subject.source();
                 };
         String node = random.nextInt(4) == 0 ? Cluster.MANAGER : worker;

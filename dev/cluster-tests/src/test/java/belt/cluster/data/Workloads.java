@@ -112,7 +112,7 @@ final class Workloads {
         postgres("pg_amcheck --heapallindexed");
     }
 
-    private Path staticFile(DataSet data) throws IOException {
+    Path staticFile(DataSet data) throws IOException {
         return clients(data).getFirst().container().file("data/" + STATIC_FILE);
     }
 
