@@ -145,10 +145,10 @@ public final class PreviewCluster implements NodeSessions {
     }
 
     private void deployShop() {
-        networks.create(NetworkSpec.overlay("shop_default").withLabels(of("shop")));
+        networks.create(NetworkSpec.overlay("shop_default").withLabels(labelsOf("shop")));
         services.secrets().set("shop", "DB_PASSWORD", Secret.of("in the data"));
         services.secrets().set("shop", "RESTIC_PASSWORD", Secret.of("opens the backups"));
-        FileReference key = secret("shop_key", of("shop"), "signs cookies");
+        FileReference key = secret("shop_key", labelsOf("shop"), "signs cookies");
         FileReference restic =
                 secret(
                         "shop_restic",
@@ -205,7 +205,7 @@ public final class PreviewCluster implements NodeSessions {
         pass(Duration.ofSeconds(1));
     }
 
-    static Map<String, String> of(String stack) {
+    static Map<String, String> labelsOf(String stack) {
         return Map.of(StackLabel.NAME, stack);
     }
 
@@ -218,10 +218,10 @@ public final class PreviewCluster implements NodeSessions {
                                 Mount.of("volume", stack + "_" + each, "/" + each, false)
                                         .withVolume(
                                                 new Mount.VolumeOptions(
-                                                        false, of(stack), "", Map.of(), "")))
+                                                        false, labelsOf(stack), "", Map.of(), "")))
                         .toList();
         return ServiceSpec.ofImage(stack + "_" + key, key + ":1")
-                .withLabels(of(stack))
+                .withLabels(labelsOf(stack))
                 .withClaims(Claims.NONE.withVolumes(names))
                 .changeContainer(container ->
                         container

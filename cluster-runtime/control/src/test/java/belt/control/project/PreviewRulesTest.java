@@ -1,6 +1,6 @@
 package belt.control.project;
 
-import static belt.control.project.PreviewCluster.of;
+import static belt.control.project.PreviewCluster.labelsOf;
 import static belt.control.project.PreviewCluster.request;
 import static belt.control.project.PreviewCluster.service;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -105,7 +105,7 @@ class PreviewRulesTest {
         }
         assertThatThrownBy(() ->
                         shop.networks.create(
-                                NetworkSpec.overlay("closed_out").withLabels(of("closed"))))
+                                NetworkSpec.overlay("closed_out").withLabels(labelsOf("closed"))))
                 .hasMessageContaining("outbound traffic");
     }
 
@@ -174,7 +174,7 @@ class PreviewRulesTest {
         assertRefused(
                 service("open", "web").withLabel("belt.route.1.host", "old.test"), "belt-cert-old");
         assertRefused(service("open", "web").withName("web"), "must begin with open_");
-        assertThatThrownBy(() -> shop.files.relabel(key, version, of("open")))
+        assertThatThrownBy(() -> shop.files.relabel(key, version, labelsOf("open")))
                 .hasMessageContaining("into or out of");
         assertThatThrownBy(() ->
                         shop.services.update(

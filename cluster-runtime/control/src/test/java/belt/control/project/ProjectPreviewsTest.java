@@ -1,6 +1,6 @@
 package belt.control.project;
 
-import static belt.control.project.PreviewCluster.of;
+import static belt.control.project.PreviewCluster.labelsOf;
 import static belt.control.project.PreviewCluster.request;
 import static belt.control.project.PreviewCluster.service;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -145,12 +145,12 @@ class ProjectPreviewsTest {
     @Test
     void aNameIsRefusedWhileAnythingIsUnderIt() {
         shop.secret("secret_key", Map.of(), "x");
-        shop.networks.create(NetworkSpec.overlay("other").withLabels(of("network")));
+        shop.networks.create(NetworkSpec.overlay("other").withLabels(labelsOf("network")));
         shop.services.secrets().set("stored", "KEY", Secret.of("x"));
         shop.put(StackReleases.KIND, "released", StackReleases.NONE);
         shop.disk(shop.worker(3)).put("disk_data", Optional.empty());
         shop.services.create(
-                ServiceSpec.ofImage("Nested_x_web", "web:1").withLabels(of("Nested_x")));
+                ServiceSpec.ofImage("Nested_x_web", "web:1").withLabels(labelsOf("Nested_x")));
         shop.pass(Duration.ofSeconds(1));
         shop.open(request("twice", true, false, false));
 
@@ -165,7 +165,7 @@ class ProjectPreviewsTest {
     @Test
     void anObjectThatSlipsInBeforeTheReservationStays() {
         PreviewRequest request = shop.open(request("pr", true, false, false));
-        shop.cluster.create(ServiceSpec.ofImage("pr_web", "web:1").withLabels(of("pr")));
+        shop.cluster.create(ServiceSpec.ofImage("pr_web", "web:1").withLabels(labelsOf("pr")));
 
         assertThat(shop.await(request, State.REMOVED).failure()).isNotNull();
         Service web = shop.find("pr_web").orElseThrow();
@@ -181,7 +181,8 @@ class ProjectPreviewsTest {
                 });
 
         assertThatThrownBy(() ->
-                        racing.create(ServiceSpec.ofImage("pr_web", "web:1").withLabels(of("pr"))))
+                        racing.create(
+                                ServiceSpec.ofImage("pr_web", "web:1").withLabels(labelsOf("pr"))))
                 .hasMessageContaining("does not have its data yet");
     }
 
@@ -209,7 +210,7 @@ class ProjectPreviewsTest {
         List<String> before = shop.inventory();
         PreviewRequest request = shop.open(rehearsal());
         shop.await(request, State.READY);
-        shop.secret("pr_login", of("pr"), PreviewCluster.PASSWORDS);
+        shop.secret("pr_login", labelsOf("pr"), PreviewCluster.PASSWORDS);
         shop.services.create(
                 service("pr", "admin", "cache")
                         .withLabel("belt.route.1.host", "pr.shop.test")
@@ -226,7 +227,7 @@ class ProjectPreviewsTest {
 
         assertThat(shop.await(request, State.REMOVED).notes()).isEmpty();
         assertThat(shop.inventory()).isEqualTo(before);
-        ServiceSpec late = ServiceSpec.ofImage("pr_web", "web:1").withLabels(of("pr"));
+        ServiceSpec late = ServiceSpec.ofImage("pr_web", "web:1").withLabels(labelsOf("pr"));
         assertThatThrownBy(() -> shop.services.create(late)).hasMessageContaining("has expired");
 
         shop.pass(PreviewRun.RETENTION);
@@ -256,7 +257,7 @@ class ProjectPreviewsTest {
                                         new DeploymentStep.StoreReleases(StackReleases.NONE),
                                         new DeploymentStep.CreateNetwork(
                                                 NetworkSpec.overlay("pr_default")
-                                                        .withLabels(of("pr"))),
+                                                        .withLabels(labelsOf("pr"))),
                                         new DeploymentStep.CreateService(service("pr", "web"))),
                                 List.of(),
                                 request.limit()),
