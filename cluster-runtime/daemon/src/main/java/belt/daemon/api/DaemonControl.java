@@ -85,7 +85,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// The changes that the API can make, on the leader.
+/// The changes that the API can make, on the leader. Each request has its own, so whatever orders requests belongs to the role.
 public final class DaemonControl implements ClusterControl {
     private final ManagerRole role;
     private final RaftMembership membership;
@@ -115,12 +115,12 @@ public final class DaemonControl implements ClusterControl {
         this.deployments = new DeploymentOps(role.store(), role.raft());
         this.nodes = new NodeOps(role.store(), role.raft(), membership);
         this.drains = new DrainOps(role.store(), role.raft(), role.clock());
-        this.upgrades = new UpgradeOps(role.store(), role.raft(), role.clock());
+        this.upgrades = role.upgrades();
         this.cluster = new ClusterOps(role.store(), role.raft(), role.cas());
         this.dataKeys = new DataKeyOps(role.store(), role.raft());
         this.tickets = new TicketOps(role.raft());
         this.claims = new ClaimOps(role.store(), role.raft());
-        this.handovers = new HandoverOps(role.store(), role.raft(), role.clock());
+        this.handovers = role.handovers();
         this.projectPreviews = new PreviewOps(role.store(), role.raft(), role.clock());
         this.operators = new OperatorOps(role.store(), role.raft(), role.clock());
         this.files = new FileOps(role.store(), role.raft());

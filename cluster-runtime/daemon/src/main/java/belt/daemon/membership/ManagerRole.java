@@ -9,7 +9,9 @@ import belt.control.dispatcher.ManagerDirectory;
 import belt.control.image.ImagePlatforms;
 import belt.control.join.CaServer;
 import belt.control.migration.StateMigration;
+import belt.control.ops.HandoverOps;
 import belt.control.ops.ServiceOps;
+import belt.control.ops.UpgradeOps;
 import belt.control.preview.Previews;
 import belt.core.BeltException;
 import belt.core.Loop;
@@ -102,6 +104,8 @@ public final class ManagerRole implements AutoCloseable {
     private final Function<Node, Candidate> candidates;
     private final Previews previews;
     private final ServiceOps services;
+    private final HandoverOps handovers;
+    private final UpgradeOps upgrades;
     private final Instant startedAt;
     private volatile boolean handsOver = true;
 
@@ -143,6 +147,8 @@ public final class ManagerRole implements AutoCloseable {
                         ready,
                         clock);
         this.services = new ServiceOps(store, raft, PortAllocator::choose, clock);
+        this.handovers = new HandoverOps(store, raft, clock);
+        this.upgrades = new UpgradeOps(store, raft, clock);
         this.directory = new ManagerDirectory(store, raft::leader);
         RaftNode group = raft;
         Supplier<Secret> logKeyText = () -> logKey == null ? Secret.of("") : logKey.key().text();
@@ -276,6 +282,16 @@ public final class ManagerRole implements AutoCloseable {
     /// Shared by all requests, because it orders those with routes.
     public ServiceOps services() {
         return services;
+    }
+
+    /// Shared by all requests, because it orders the submissions.
+    public HandoverOps handovers() {
+        return handovers;
+    }
+
+    /// Shared by all requests, because it lets only one upgrade begin.
+    public UpgradeOps upgrades() {
+        return upgrades;
     }
 
     public ImagePlatforms platforms() {
