@@ -122,6 +122,24 @@ class DataRollbackTest {
     }
 
     @Test
+    void aSavedPlanMayGainASnapshotButNotLoseIt() throws IOException {
+        migrate(1, 0, "compose up -d");
+        migrate(2, 0, "plan --save with.plan compose up -d");
+        migrate(2, 0, "plan --save without.plan compose up -d --no-snapshot");
+        Path with = folder.resolve("with.plan");
+        Path without = folder.resolve("without.plan");
+        Files.writeString(
+                with, Files.readString(with).replaceFirst("\"-d\"", "\"-d\", \"--no-snapshot\""));
+        Files.writeString(
+                without, Files.readString(without).replaceFirst("\"--no-snapshot\"", "\"-y\""));
+
+        migrate(2, 6, "apply with.plan");
+        assertThat(run.err).contains("then: + snapshot shop_data");
+        migrate(2, 0, "apply without.plan");
+        assertThat(api.resources().list(DataSnapshot.KIND)).hasSize(1);
+    }
+
+    @Test
     @Tag("full")
     void dataFollowsARollbackOfCodeAndTheMigrationRunsAgain() {
         String deploy = "stack deploy --resolve-image never -c compose.yaml shop";

@@ -35,7 +35,11 @@ record PlanCheck(SavedPlan saved, String file) {
 
     /// @throws BeltException.Conflict if the steps or the inputs differ
     void require(PlanContent now, PlanInputs inputs) {
-        List<SavedStep> steps = SavedStep.of(now);
+        // A snapshot may be added, for example because a volume has got its first data, but not
+        // dropped.
+        boolean promised = saved.steps().stream().anyMatch(SavedStep::isSnapshot);
+        List<SavedStep> steps =
+                SavedStep.of(now).stream().filter(step -> promised || !step.isSnapshot()).toList();
         if (!data(steps).equals(data(saved.steps()))) {
             String difference =
                     difference(

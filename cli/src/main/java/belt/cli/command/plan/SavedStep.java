@@ -1,6 +1,7 @@
 package belt.cli.command.plan;
 
 import belt.core.Words;
+import belt.operations.applications.stack.snapshot.SnapshotPlanner;
 import belt.operations.workspace.plan.Phrase;
 import belt.operations.workspace.plan.PlanContent;
 import belt.operations.workspace.plan.PlannedChange;
@@ -18,6 +19,10 @@ record SavedStep(Object data, List<String> lines) {
                         content.terms().stream()
                                 .map(term -> new SavedStep(term.data(), List.of(term.text()))))
                 .toList();
+    }
+
+    boolean isSnapshot() {
+        return data instanceof List<?> parts && parts.indexOf(SnapshotPlanner.KIND) == 1;
     }
 
     private static SavedStep of(PlannedChange change) {

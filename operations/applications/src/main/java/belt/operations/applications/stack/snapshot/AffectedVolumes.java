@@ -17,6 +17,20 @@ import java.util.stream.Stream;
 /// @param services the stack's services as the plan leaves them
 /// @param claims the volumes that could be copied
 record AffectedVolumes(StackSpec stack, Collection<ServiceSpec> services, List<String> claims) {
+    /// Whether a step affects no volume, whichever are claimed.
+    static boolean isHarmless(RiskyStep step, Collection<ServiceSpec> services) {
+        return Stream.concat(
+                        Stream.of(step.service()),
+                        services.stream().filter(_ -> step.isMigration()))
+                .map(ServiceVolumes::new)
+                .noneMatch(volumes ->
+                        volumes.used().stream().anyMatch(name -> mayWrite(volumes, name)));
+    }
+
+    private static boolean mayWrite(ServiceVolumes volumes, String name) {
+        return volumes.writes(name) || ProjectMount.isNodePath(name);
+    }
+
     /// A migration reaches its database over the network, and need not name it in `depends_on`. So it affects every service that it
     /// can reach, except those that wait for it: they are the application.
     List<String> by(RiskyStep step) {
@@ -43,9 +57,7 @@ record AffectedVolumes(StackSpec stack, Collection<ServiceSpec> services, List<S
     private List<String> writtenBy(ServiceSpec spec) {
         var volumes = new ServiceVolumes(spec);
         return claims.stream()
-                .filter(claim ->
-                        volumes.needs(claim)
-                                && (volumes.writes(claim) || ProjectMount.isNodePath(claim)))
+                .filter(claim -> volumes.needs(claim) && mayWrite(volumes, claim))
                 .toList();
     }
 

@@ -7,7 +7,6 @@ import belt.core.ByteSize;
 import belt.model.NodeDescription;
 import belt.model.NodeState;
 import belt.model.ProjectMount;
-import belt.model.ServiceVolumes;
 import belt.model.SnapshotCost;
 import belt.model.TypedResource;
 import belt.model.state.DataSnapshot;
@@ -30,7 +29,10 @@ import java.util.stream.Stream;
 
 /// Adds a snapshot before the first step of a deployment that puts data at risk, or says why there is none. Changes nothing.
 public final class SnapshotPlanner {
-    /// What it asks the cluster, and only if the plan has a risky step.
+    /// That of the snapshot's line in a plan.
+    public static final String KIND = "snapshot";
+
+    /// What it asks the cluster, and only if a risky step can reach a volume.
     interface Cluster {
         List<ClaimSummary> claims();
 
@@ -67,7 +69,7 @@ public final class SnapshotPlanner {
     private final StackPlan plan;
     private final Map<String, ClaimSummary> claims = new TreeMap<>();
 
-    /// By volume. One whose node has not answered is missing, and gets a snapshot.
+    /// By volume. One whose node has not answered is missing and gets a snapshot, whose limits the node checks again.
     private final Map<String, SnapshotCost> costs = new HashMap<>();
 
     private final List<String> chosen = new ArrayList<>();
@@ -96,9 +98,7 @@ public final class SnapshotPlanner {
         release.seen().current().specs().forEach(spec -> services.put(spec.name(), spec));
         services.keySet().removeAll(plan.removed());
         plan.services().forEach(spec -> services.put(spec.name(), spec));
-        if (risky.isEmpty()
-                || services.values().stream()
-                        .allMatch(spec -> new ServiceVolumes(spec).used().isEmpty())) {
+        if (risky.stream().allMatch(step -> AffectedVolumes.isHarmless(step, services.values()))) {
             return plan;
         }
         readClaims(release.stack());

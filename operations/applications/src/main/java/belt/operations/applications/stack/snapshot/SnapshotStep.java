@@ -17,7 +17,7 @@ record SnapshotStep(List<String> volumes, List<RiskyStep> reasons, long bytes)
     @Override
     public PlannedChange planned() {
         return PlannedChange.create(
-                "snapshot",
+                SnapshotPlanner.KIND,
                 String.join(", ", volumes),
                 Phrase.note(
                         (bytes == 0 ? "" : new ByteSize(bytes) + ", ")

@@ -169,6 +169,8 @@ class SnapshotPlannerTest implements SnapshotPlanner.Cluster {
                                 "shop_migrate"))
                 .contains("shop_queue", "shop_migrate")
                 .noneMatch(line -> line.contains("snapshot"));
+        String reading = SHOP.replace("uploads:/uploads", "uploads:/uploads:ro");
+        assertThat(plan(reading, reading.replace("web:1", "web:2"))).contains("shop_web");
         assertThat(requests).isZero();
     }
 
