@@ -129,7 +129,9 @@ public final class ClaimOps {
                                                         : each)
                                         .toList(),
                                 held.retained(),
-                                held.paths()))
+                                held.paths(),
+                                held.writers(),
+                                held.snapshots()))
                 .map(rest ->
                         new Action.PutResource(
                                 NodeVolumes.KIND.encode(node, rest), Action.ANY_VERSION));

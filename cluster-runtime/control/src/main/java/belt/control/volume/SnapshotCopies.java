@@ -5,6 +5,7 @@ import belt.model.NodeId;
 import belt.model.NodeVolumes;
 import belt.model.SnapshotCopy;
 import belt.model.StoredResource;
+import belt.model.VolumeClaim;
 import belt.model.state.DataSnapshot;
 import belt.store.Action;
 import belt.store.View;
@@ -44,14 +45,16 @@ final class SnapshotCopies {
                 .flatMap(stored -> DataSnapshot.KIND.decode(stored).present().stream());
     }
 
-    /// Forgets the copies that a node no longer has, and those of deleted volumes.
+    /// Forgets the copies that a node no longer has, and those of deleted volumes, whose name may be claimed again by now.
     static List<Action> afterReport(View view, NodeId node, NodeVolumes held) {
         return forgetting(
                 view,
                 each ->
                         each.node().equals(node)
                                 && (held.findSnapshot(each.copy()).isEmpty()
-                                        || (view.claim(each.name()).isEmpty()
+                                        || (view.claim(each.name())
+                                                        .map(VolumeClaim::identity)
+                                                        .isEmpty()
                                                 && held.find(each.name()).isEmpty())));
     }
 

@@ -257,6 +257,7 @@ class DataSnapshotsTest {
         assertThat(copies).as("a released claim deletes no data").hasSize(1);
 
         hasVolume = false;
+        shop.cluster.propose(new Action.ClaimVolume("data", shop.node));
         syncNode();
         assertThat(stored(DataSnapshot.KIND)).isEmpty();
         assertThat(copies).isEmpty();
