@@ -97,7 +97,8 @@ class SnapshotsIT extends SharedCluster {
         String output = migrate("drop table if exists orders");
 
         assertThat(output)
-                .contains("+ snapshot shop_data")
+                .as("the plan has the size from the node")
+                .containsPattern("\\+ snapshot shop_data +\\d.*B, before")
                 .containsPattern("snapshot of shop_data on node1: .*, paused for \\d+ ms");
         output.lines()
                 .filter(line -> line.contains("paused for"))

@@ -62,7 +62,7 @@ public final class PausingCopier implements VolumeCopier {
     private final PauseLocks locks;
     private final InstantSource clock;
 
-    PausingCopier(
+    private PausingCopier(
             Path directory,
             Map<String, String> environment,
             PauseLocks locks,
@@ -78,8 +78,15 @@ public final class PausingCopier implements VolumeCopier {
     /// @param directory holds a directory for each run
     public static PausingCopier open(
             Path directory, Path engineSocket, PauseLocks locks, InstantSource clock) {
-        var copier =
-                new PausingCopier(directory, BackupHost.environment(engineSocket), locks, clock);
+        return open(directory, BackupHost.environment(engineSocket), locks, clock);
+    }
+
+    static PausingCopier open(
+            Path directory,
+            Map<String, String> environment,
+            PauseLocks locks,
+            InstantSource clock) {
+        var copier = new PausingCopier(directory, environment, locks, clock);
         for (String name : Objects.requireNonNullElse(directory.toFile().list(), new String[0])) {
             Thread.ofVirtual()
                     .name("snapshot-cleanup")
@@ -124,6 +131,13 @@ public final class PausingCopier implements VolumeCopier {
                 .noneMatch(each -> Files.isExecutable(Path.of(each, "docker")))) {
             return SnapshotCost.impossible(volume, "its node lacks the docker CLI");
         }
+        Programs programs = programs(data.getRoot());
+        // Its cp drops extended attributes, fills holes and rounds times, so that the pause would
+        // copy everything again.
+        if (!programs.run("cp", "--version").succeeded()) {
+            return SnapshotCost.impossible(
+                    volume, "its node has only BusyBox's cp; install coreutils there");
+        }
         var files = new AtomicLong();
         var activeBytes = new AtomicLong();
         Instant recently = clock.instant().minus(ACTIVE);
@@ -140,7 +154,6 @@ public final class PausingCopier implements VolumeCopier {
             return SnapshotCost.impossible(
                     volume, "it has more than " + MAX_FILES + " files, so the pause would be long");
         }
-        Programs programs = programs(data.getRoot());
         long bytes = TreeState.diskBytes(data, programs);
         long active = Math.min(bytes, activeBytes.get());
         String obstacle = "";
@@ -190,19 +203,26 @@ public final class PausingCopier implements VolumeCopier {
     private Moment copy(List<Part> parts, Programs programs)
             throws IOException, InterruptedException {
         var sources = new ArrayList<Source>();
+        long neededBytes = 0;
         for (Part part : parts) {
-            long bytes = TreeState.diskBytes(part.data(), programs);
-            boolean patches = bytes >= Capture.LIVE_PASS_BYTES && !canClone(part.data(), programs);
+            // The plan includes a volume whose node did not answer in time.
+            SnapshotCost cost = measure(part.volume(), part.data());
+            if (!cost.obstacle().isEmpty()) {
+                throw new BackupFailure(part.volume() + ": " + cost.obstacle());
+            }
+            long bytes = cost.bytes();
+            boolean clones = bytes >= Capture.LIVE_PASS_BYTES && canClone(part.data(), programs);
+            neededBytes += clones ? 0 : bytes;
             sources.add(
                     new Source(
                             part,
-                            new TreeCopy(part.data(), part.copy(), patches ? bytes : 0),
+                            new TreeCopy(part.data(), part.copy(), clones ? 0 : bytes),
                             bytes));
         }
         var reserve =
                 new DiskReserve(
                         Objects.requireNonNull(parts.getFirst().copy().getParent()), "the copy");
-        reserve.require(sources.stream().mapToLong(Source::bytes).sum());
+        reserve.require(neededBytes);
         Programs guarded = programs.guardedBy(reserve);
 
         Deadline quick = Deadline.in(LONG_PASS);

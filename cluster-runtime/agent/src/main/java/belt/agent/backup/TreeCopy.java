@@ -48,6 +48,9 @@ final class TreeCopy {
     /// The sorted fingerprints of the files that were at rest when the last live pass began.
     private long[] settled = {};
 
+    private final ByteBuffer wanted = ByteBuffer.allocateDirect(BLOCK_BYTES);
+    private final ByteBuffer present = ByteBuffer.allocateDirect(BLOCK_BYTES);
+
     /// @param maxPatchBytes the size up to which a changed file is compared with its copy instead of being copied again
     TreeCopy(Path data, Path copy, long maxPatchBytes) throws IOException {
         this.data = data;
@@ -228,8 +231,6 @@ final class TreeCopy {
     /// Writes only the blocks that differ.
     private void patch(Path file, Programs programs) throws IOException, InterruptedException {
         Path source = sourceOf(file);
-        ByteBuffer wanted = ByteBuffer.allocateDirect(BLOCK_BYTES);
-        ByteBuffer present = ByteBuffer.allocateDirect(BLOCK_BYTES);
         try (FileChannel from =
                         FileChannel.open(
                                 source, StandardOpenOption.READ, LinkOption.NOFOLLOW_LINKS);

@@ -205,17 +205,22 @@ record VolumeContainers(
         return mounts;
     }
 
-    /// Ends the pause of an interrupted run.
+    /// Ends the pause of an interrupted run, but not one that a later run has begun.
     void resume() throws IOException, InterruptedException {
         Path record = directory.resolve(PAUSED);
         if (Files.exists(record)) {
             List<String> recorded = Files.readAllLines(record);
-            for (String container :
-                    docker("ps", "-q", "--no-trunc", "-f", "status=paused")
-                            .lines()
-                            .filter(recorded::contains)
-                            .toList()) {
-                docker("unpause", container);
+            locks.acquire(recorded);
+            try {
+                for (String container :
+                        docker("ps", "-q", "--no-trunc", "-f", "status=paused")
+                                .lines()
+                                .filter(recorded::contains)
+                                .toList()) {
+                    docker("unpause", container);
+                }
+            } finally {
+                locks.release(recorded);
             }
             Files.deleteIfExists(record);
         }

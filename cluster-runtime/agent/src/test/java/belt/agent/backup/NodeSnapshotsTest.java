@@ -79,9 +79,13 @@ class NodeSnapshotsTest {
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwx------"));
     }
 
+    private void replaceCp(String commands) throws IOException {
+        program("cp", "#!/bin/sh\n[ \"$1\" != --version ] || exit 0\n" + commands + "\n");
+    }
+
     private void restart() throws InterruptedException {
         var copier =
-                new PausingCopier(
+                PausingCopier.open(
                         folder.resolve("runs"),
                         Map.of("PATH", folder.resolve("bin") + ":/usr/bin:/bin"),
                         locks,
@@ -151,7 +155,7 @@ class NodeSnapshotsTest {
 
     @Test
     void aFailedCopyResumesTheContainerAndIsNotRepeated() throws Exception {
-        program("cp", "#!/bin/sh\necho 'cp: Input/output error' >&2; exit 1\n");
+        replaceCp("echo 'cp: Input/output error' >&2; exit 1");
 
         assertThatThrownBy(this::take)
                 .isInstanceOf(BeltException.OperationFailed.class)
@@ -164,7 +168,7 @@ class NodeSnapshotsTest {
 
     @Test
     void aWithdrawnOrderEndsThePauseAndLeavesNothing() throws Exception {
-        program("cp", "#!/bin/sh\n: >" + folder.resolve("copying") + "; exec sleep 600\n");
+        replaceCp(": >" + folder.resolve("copying") + "; exec sleep 600");
         assertThat(volumes.carryOut(ORDER)).isFalse();
         await(() -> Files.exists(folder.resolve("copying")));
 
@@ -186,6 +190,34 @@ class NodeSnapshotsTest {
 
         awaitFinish();
         assertThat(volumes.carryOut(ORDER)).isTrue();
+    }
+
+    @Test
+    void aRestartResumesWhatWasLeftPausedButNotDuringAnotherPause() throws Exception {
+        Files.writeString(
+                Files.createDirectories(folder.resolve("runs/run1")).resolve("paused"), "db\n");
+        locks.acquire(List.of("db"));
+        restart();
+        assertThat(
+                        Deadline.in(Duration.ofMillis(300))
+                                .await(
+                                        Duration.ofMillis(10),
+                                        () -> Files.exists(folder.resolve("calls"))))
+                .isFalse();
+
+        locks.release(List.of("db"));
+
+        await(() -> isEmpty("runs"));
+        assertThat(folder.resolve("calls")).hasContent("unpause");
+    }
+
+    @Test
+    void anObstacleThatThePlanHasMissedPausesNothing() throws Exception {
+        program("cp", "#!/bin/sh\necho 'cp: unrecognized option' >&2; exit 1\n");
+
+        assertThat(volumes.snapshotCost("data").obstacle()).contains("install coreutils");
+        assertThatThrownBy(this::take).hasMessageContaining("install coreutils");
+        assertThat(folder.resolve("calls")).doesNotExist();
     }
 
     @Test
