@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// A migration fails halfway and is undone, in a cluster in this process.
 class DataRollbackTest {
-    private static final String FILE =
+    static final String FILE =
             """
             name: shop
             x-quick: &quick {deploy: {update_config: {monitor: 1ms}}}
@@ -119,6 +119,42 @@ class DataRollbackTest {
         assertThat(api.resources().list(DataSnapshot.KIND)).isEmpty();
         ci.belt(0, rollback.split(" "));
         assertThat(ci.err).contains("its data has already returned");
+    }
+
+    @Test
+    @Tag("full")
+    void aSnapshotThatBelongsToNoReleaseDisplacesNone() throws IOException {
+        Files.writeString(
+                folder.resolve("belt.yaml"),
+                """
+                provider: fake
+                machines: [{name: node1, role: manager}]
+                project: .
+                environments: {production: {cluster: demo, project_name: shop}}
+                """);
+        String up = "-e production compose up -d";
+        migrate(1, 0, up);
+        run.belt(0, "-e", "production", "compose", "down", "-y");
+        migrate(1, 0, up);
+
+        disk.content = "orders";
+        migrate(2, 1, up);
+        disk.content = "half migrated";
+        migrate(2, 1, up);
+        String rollback = "-e production compose rollback -p shop --to 1 --with-data";
+        assertThat(run.err).contains("try:  belt " + rollback);
+        run.belt(0, (rollback + " -y --accept-risk data-loss").split(" "));
+        assertReturned();
+
+        migrate(1, 0, up);
+        migrate(1, 1, up + " --force-recreate");
+        assertThat(run.err)
+                .contains("is retained as", "of shop_data on")
+                .doesNotContain("--with-data");
+
+        Files.delete(folder.resolve("belt.yaml"));
+        run.belt(10, "stack", "rollback", "-y", "shop");
+        assertThat(run.err).contains("belongs to environment production");
     }
 
     @Test

@@ -63,8 +63,12 @@ final class HostedCluster implements AutoCloseable {
 
     static HostedCluster start(int machines, String... joins)
             throws IOException, GeneralSecurityException {
-        Path folder = Files.createTempDirectory("belt-hosted-");
-        var cluster = new HostedCluster(folder, new Hosts(machines));
+        return start(new Hosts(machines), joins);
+    }
+
+    static HostedCluster start(Hosts hosts, String... joins) throws IOException {
+        int machines = hosts.all().size();
+        var cluster = new HostedCluster(Files.createTempDirectory("belt-hosted-"), hosts);
         try {
             cluster.release();
             cluster.belt("cluster new --driver hosted demo");

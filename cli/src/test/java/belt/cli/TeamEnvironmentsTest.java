@@ -182,6 +182,7 @@ class TeamEnvironmentsTest {
                         "compose up -d",
                         "compose down",
                         "stack rm shop",
+                        "stack rollback shop",
                         "secret import .env")) {
             belt(owner, 10, line);
             assertThat(owner.err)

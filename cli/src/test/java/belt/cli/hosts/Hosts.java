@@ -23,15 +23,21 @@ public final class Hosts implements AutoCloseable {
     private final ChangeGate gate = new ChangeGate();
     private volatile Consumer<String> observer = _ -> {};
     private final Set<String> contacted = ConcurrentHashMap.newKeySet();
-    private final TestCluster nodes =
-            TestCluster.builder().apis(api -> observed(new GatedApi(api, gate))).start();
+    private final TestCluster nodes;
     private final List<Host> hosts = new ArrayList<>();
-    private final Guests guests = new Guests(nodes);
+    private final Guests guests;
     private final int sshPort = Ports.free();
     private final HostSshd sshd;
     private final HostPower power;
 
     public Hosts(int count) throws IOException, GeneralSecurityException {
+        this(count, TestCluster.builder());
+    }
+
+    public Hosts(int count, TestCluster.Builder settings)
+            throws IOException, GeneralSecurityException {
+        this.nodes = settings.apis(api -> observed(new GatedApi(api, gate))).start();
+        this.guests = new Guests(nodes);
         for (int number = 1; number <= count; number++) {
             TestNode node = nodes.machine("node" + number, "127.99.0." + number);
             hosts.add(new Host(node.name(), node.address(), new Beltd(nodes, node)));

@@ -15,7 +15,7 @@ import belt.model.deploy.TimeLimit;
 import belt.model.state.PreviewRequest;
 import belt.model.state.ProjectPreview;
 import belt.operations.applications.compose.ProjectReader;
-import belt.operations.applications.project.GitBranch;
+import belt.operations.applications.stack.GitCheckout;
 import belt.operations.applications.stack.PreviewNames;
 import belt.operations.up.clusterfile.FileInstance;
 import belt.operations.workspace.invocation.RequestProblem;
@@ -127,7 +127,7 @@ final class PreviewOptions {
         if (name.isEmpty()) {
             Path directory = project.directory(call);
             name =
-                    GitBranch.find(directory)
+                    GitCheckout.findBranch(directory)
                             .orElseThrow(() ->
                                     new BeltException.InvalidInput(
                                                     CliProblem.BAD_ARGUMENTS,

@@ -31,6 +31,11 @@ final class StackRollback implements Command {
 
     @Override
     public int run(Call call) throws InterruptedException {
-        return rollback.run(call, StackDeploy.stackName(call.argument(0)));
+        String stack = StackDeploy.stackName(call.argument(0));
+        if (!rollback.lists(call)) {
+            StackEnvironment.requireSelected(
+                    call, call.apis().recentManager().services().list(), stack);
+        }
+        return rollback.run(call, stack);
     }
 }

@@ -131,8 +131,19 @@ record DataReturn(ObjectWrites objects, StateWriter writer, ReturnData step, Ste
         if (explained.equals(failure)) {
             return Optional.empty();
         }
-        writer.store(writer.state().failing(explained));
+        // A command that has taken over has made its plan with the releases as they are.
+        boolean reverts =
+                !changed && step.wasFinished() && failure.kind() != Failure.Kind.CONCURRENT;
+        writer.store(
+                writer.state().failing(explained),
+                reverts ? read(this::keepingCurrentRelease) : List.of());
         return Optional.of(true);
+    }
+
+    /// Otherwise the next deployment would not save it, and undoing that one would discard the writes of both.
+    private List<Action> keepingCurrentRelease(View view) {
+        return new Releases(view, writer.stack())
+                .change(stored -> stored.withFinished(true).upTo(stored.log().current() - 1));
     }
 
     /// From here on, a failure must not start the newer code again.
@@ -145,19 +156,17 @@ record DataReturn(ObjectWrites objects, StateWriter writer, ReturnData step, Ste
     private List<Action> recording(View view, List<String> volumes) {
         boolean complete = pending(view).stream().allMatch(part -> volumes.contains(part.volume()));
         var releases = new Releases(view, writer.stack());
+        ReleaseLog log =
+                releases.log().returning(step.first(), volumes, complete ? step.release() : 0);
+        // The later releases have lost their data, even if the rollback fails from here on.
         var actions =
                 new ArrayList<>(
-                        releases.changeLog(log ->
-                                log.returning(
-                                        step.first(), volumes, complete ? step.release() : 0)));
+                        releases.change(stored -> stored.upTo(step.release()).withLog(log)));
         // The snapshots of retries show discarded states, and would displace that of the next
         // deployment.
         releases.log().since(step.first()).stream()
                 .map(ReleaseLog.Entry::deployment)
-                .filter(id ->
-                        complete
-                                && step.parts().stream()
-                                        .noneMatch(part -> part.snapshot().equals(id)))
+                .filter(_ -> complete)
                 .flatMap(id -> view.resource(DataSnapshot.KIND, id).stream())
                 .forEach(stored ->
                         actions.add(

@@ -31,9 +31,14 @@ record DataRisks(View view, DeploymentRequest request) {
         boolean migrates =
                 request.migrations().contains(spec.name())
                         && (live == null || !isRepeated(live, spec));
+        List<String> copied =
+                view.find(DataSnapshot.KIND, request.id()).stream()
+                        .flatMap(snapshot -> snapshot.volumes().stream())
+                        .map(DataSnapshot.Volume::name)
+                        .toList();
         boolean endangers =
                 migrates
-                        || view.resource(DataSnapshot.KIND, request.id()).isPresent()
+                        || !copied.isEmpty()
                         || (live != null
                                 && !live.spec().image().equals(spec.image())
                                 && writesData(live.spec()));
@@ -41,7 +46,9 @@ record DataRisks(View view, DeploymentRequest request) {
                 ? new Releases(view, request.stack())
                         .changeLog(log ->
                                 log.risking(
-                                        request.id(), migrates ? List.of(spec.name()) : List.of()))
+                                        request.id(),
+                                        migrates ? List.of(spec.name()) : List.of(),
+                                        copied))
                 : List.of();
     }
 

@@ -361,6 +361,10 @@ final class DeploymentRun {
                                 actions.addAll(
                                         new DataSnapshots(view, header.stack())
                                                 .settling(id, header.order()));
+                            } else if (failure == null) {
+                                actions.addAll(
+                                        new Releases(view, header.stack())
+                                                .discardingSnapshotOf(id));
                             }
                             if (failure != null && spoilsRelease(state, failure)) {
                                 var releases = new Releases(view, header.stack());

@@ -11,6 +11,7 @@ import belt.model.deploy.DeploymentKind;
 import belt.model.deploy.DeploymentState;
 import belt.model.deploy.request.DeploymentRequest;
 import belt.model.deploy.request.DeploymentStep;
+import belt.model.state.DataSnapshot;
 import belt.model.state.ReleaseLog;
 import belt.model.state.StackReleases;
 import belt.store.Action;
@@ -37,13 +38,27 @@ record Releases(View view, String stack) {
     }
 
     /// Empty if nothing changes.
-    List<Action> changeLog(UnaryOperator<ReleaseLog> change) {
+    List<Action> change(UnaryOperator<StackReleases> edit) {
         return find().flatMap(stored ->
-                        Optional.of(change.apply(stored.log()))
-                                .filter(log -> !log.equals(stored.log()))
-                                .map(stored::withLog))
+                        Optional.of(edit.apply(stored)).filter(next -> !next.equals(stored)))
                 .map(changed -> replace(Optional.of(changed)))
                 .orElse(List.of());
+    }
+
+    List<Action> changeLog(UnaryOperator<ReleaseLog> edit) {
+        return change(stored -> stored.withLog(edit.apply(stored.log())));
+    }
+
+    /// For a successful deployment that was no release, such as the start after `compose down`. No rollback can use its snapshot, which
+    /// would be kept as the first since the last release, in place of the next one.
+    List<Action> discardingSnapshotOf(String deployment) {
+        ReleaseLog log = log();
+        return view.resource(DataSnapshot.KIND, deployment).stream()
+                .filter(_ -> log.current() != 0 && log.findDeployment(deployment).isEmpty())
+                .<Action>map(stored ->
+                        new Action.RemoveResource(
+                                stored.kind(), stored.name(), stored.meta().version()))
+                .toList();
     }
 
     /// The releases that a client has sent, with the leader's own entries in their log. A new release gets its number here.

@@ -19,6 +19,7 @@ import belt.model.deploy.Failure;
 import belt.model.deploy.request.DeploymentStep;
 import belt.model.deploy.request.DeploymentStep.ReturnData;
 import belt.model.state.DataSnapshot;
+import belt.model.state.Release;
 import belt.model.state.ReleaseLog;
 import belt.model.state.StackReleases;
 import belt.pki.ClusterCa;
@@ -52,10 +53,16 @@ class DataReturnTest {
                         DeploymentKind.DEPLOYMENT,
                         List.of(
                                 new DeploymentStep.StoreReleases(
-                                        StackReleases.NONE
-                                                .numbered(true)
-                                                .withDeployment("d1")
-                                                .withFinished(false)),
+                                        new StackReleases(
+                                                        List.of(
+                                                                Release.of(List.of()),
+                                                                Release.of(List.of())),
+                                                        "d1",
+                                                        false,
+                                                        List.of(),
+                                                        List.of(),
+                                                        List.of())
+                                                .numbered(false)),
                                 new DeploymentStep.CreateService(web("app:2"))),
                         List.of()));
         var volumes = new ArrayList<DataSnapshot.Volume>();
@@ -100,10 +107,11 @@ class DataReturnTest {
                         new DeploymentStep.KeepCreated(),
                         new ReturnData(
                                 1,
-                                2,
+                                3,
                                 volumes.stream()
                                         .map(volume -> new ReturnData.Part("d1", volume))
-                                        .toList()),
+                                        .toList(),
+                                true),
                         new DeploymentStep.UpdateService(web().id(), web("app:1"))),
                 List.of());
     }
@@ -136,13 +144,12 @@ class DataReturnTest {
         return shop.state(id);
     }
 
+    private StackReleases releases() {
+        return shop.cluster.store.read(view -> new Releases(view, "shop").find()).orElseThrow();
+    }
+
     private ReleaseLog.Data logged() {
-        return shop.cluster
-                .store
-                .read(view -> new Releases(view, "shop").log())
-                .find(2)
-                .orElseThrow()
-                .data();
+        return releases().log().find(3).orElseThrow().data();
     }
 
     private void assertRuns(String image) {
@@ -173,6 +180,8 @@ class DataReturnTest {
         assertThat(finish(rollBack(VOLUMES), _ -> State.FAILED).failure())
                 .extracting(Failure::aftermath)
                 .isEqualTo("no data was changed");
+        assertThat(releases().finished()).isTrue();
+        assertThat(releases().earlier()).extracting(Release::number).containsExactly(1L, 2L);
 
         assertRuns("app:2");
     }
@@ -191,6 +200,8 @@ class DataReturnTest {
         assertThat(shop.cluster.running(web().id())).isEmpty();
         assertThat(logged().returned()).containsExactly("db");
         assertThat(logged().returnedTo()).isZero();
+        assertThat(releases().finished()).isFalse();
+        assertThat(releases().earlier()).extracting(Release::number).containsExactly(1L);
 
         assertThat(finish(rollBack(List.of("files")), _ -> State.COMMITTED).failure()).isNull();
         assertThat(logged().returnedTo()).isEqualTo(1);

@@ -50,9 +50,14 @@ public record ReleaseLog(long last, long current, List<Entry> entries) {
     /// @param endangered whether it has started a migration, or given claimed data to another image
     /// @param returned the volumes that a rollback has returned to a state before it
     /// @param returnedTo the release of that rollback, once it has returned all its volumes; otherwise 0
+    /// @param copied the volumes of its snapshot, which the log remembers when the copies are gone
     public record Data(
-            List<String> migrations, boolean endangered, List<String> returned, long returnedTo) {
-        static final Data UNTOUCHED = new Data(List.of(), false, List.of(), 0);
+            List<String> migrations,
+            boolean endangered,
+            List<String> returned,
+            long returnedTo,
+            List<String> copied) {
+        static final Data UNTOUCHED = new Data(List.of(), false, List.of(), 0, List.of());
     }
 
     public ReleaseLog {
@@ -78,6 +83,31 @@ public record ReleaseLog(long last, long current, List<Entry> entries) {
                 .toList();
     }
 
+    /// Whether a release after this one has no entry, so that nobody knows what it did to the data.
+    public boolean hasGapAfter(long release) {
+        return entries.stream()
+                        .filter(entry -> entry.number() > release)
+                        .map(Entry::from)
+                        .findFirst()
+                        .orElse(current)
+                > release;
+    }
+
+    /// Whether a deployment has put data at risk since a release was last the current one.
+    public boolean isEndangeredSince(long release) {
+        for (Entry entry : since(release).reversed()) {
+            if (entry.data().endangered() || entry.from() <= release) {
+                return entry.data().endangered();
+            }
+        }
+        return false;
+    }
+
+    /// Whether a rollback has discarded data of the current release, and has failed before it restored the code.
+    public boolean isCurrentUndone() {
+        return find(current).filter(entry -> !entry.data().returned().isEmpty()).isPresent();
+    }
+
     /// Whether a rollback has discarded what the last run of a job did.
     public boolean isUndone(String job) {
         return entries.reversed().stream()
@@ -100,7 +130,7 @@ public record ReleaseLog(long last, long current, List<Entry> entries) {
     }
 
     /// Records that a deployment is about to put data at risk.
-    public ReleaseLog risking(String deployment, List<String> migrations) {
+    public ReleaseLog risking(String deployment, List<String> migrations, List<String> copied) {
         return changeData(
                 entry -> entry.deployment().equals(deployment),
                 data ->
@@ -108,7 +138,8 @@ public record ReleaseLog(long last, long current, List<Entry> entries) {
                                 plus(data.migrations(), migrations),
                                 true,
                                 data.returned(),
-                                data.returnedTo()));
+                                data.returnedTo(),
+                                plus(data.copied(), copied)));
     }
 
     /// Records that volumes have returned to their state before a deployment.
@@ -123,7 +154,8 @@ public record ReleaseLog(long last, long current, List<Entry> entries) {
                                 data.migrations(),
                                 data.endangered(),
                                 plus(data.returned(), volumes),
-                                release == 0 ? data.returnedTo() : release));
+                                release == 0 ? data.returnedTo() : release,
+                                data.copied()));
     }
 
     /// Drops the entries before the oldest of these releases. Of too many others it keeps the first ones, which have the snapshots that

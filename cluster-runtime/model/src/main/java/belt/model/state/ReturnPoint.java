@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /// The data that belongs to an earlier release: for each volume, its first snapshot since the release was left. A later one may show a
@@ -25,7 +26,7 @@ public record ReturnPoint(long first, List<Part> parts, List<String> remaining) 
     /// A release that a rollback of code alone has restored may have been left several times. The last time counts, because it discards the
     /// fewest writes, unless a migration had failed before it.
     ///
-    /// @return empty if no snapshot shows the data before the first change, or if one of its copies is gone
+    /// @return empty if the first copy of a volume is gone, or was made after a risky step that had no snapshot
     public static Optional<ReturnPoint> find(
             ReleaseLog log, long release, List<TypedResource<DataSnapshot>> snapshots) {
         Map<String, DataSnapshot> byName =
@@ -35,7 +36,7 @@ public record ReturnPoint(long first, List<Part> parts, List<String> remaining) 
         Optional<ReturnPoint> best = Optional.empty();
         for (int i = 0; i < since.size(); i++) {
             Entry entry = since.get(i);
-            if (i == 0 || entry.from() == release) {
+            if ((i == 0 && !log.hasGapAfter(release)) || entry.from() == release) {
                 Optional<ReturnPoint> earlier = best;
                 best = startingAt(since, i, byName).or(() -> earlier);
             }
@@ -50,23 +51,34 @@ public record ReturnPoint(long first, List<Part> parts, List<String> remaining) 
             List<Entry> since, int start, Map<String, DataSnapshot> snapshots) {
         var parts = new LinkedHashMap<String, Part>();
         var covered = new HashSet<String>();
+        boolean unprotected = false;
         for (Entry entry : since.subList(start, since.size())) {
+            ReleaseLog.Data data = entry.data();
+            Predicate<String> open =
+                    name -> !parts.containsKey(name) && !data.returned().contains(name);
             DataSnapshot snapshot = snapshots.get(entry.deployment());
-            if (snapshot == null) {
-                if (entry.data().endangered()) {
-                    break;
-                }
-                continue;
+            if (snapshot == null && data.copied().stream().anyMatch(open)) {
+                return Optional.empty();
             }
-            covered.addAll(entry.data().migrations());
-            for (DataSnapshot.Volume volume : snapshot.volumes()) {
-                if (!entry.data().returned().contains(volume.name())) {
-                    parts.putIfAbsent(
-                            volume.name(), new Part(entry.deployment(), snapshot.taken(), volume));
+            if (snapshot != null) {
+                for (DataSnapshot.Volume volume : snapshot.volumes()) {
+                    if (open.test(volume.name())) {
+                        if (volume.gone() || unprotected) {
+                            return Optional.empty();
+                        }
+                        parts.put(
+                                volume.name(),
+                                new Part(entry.deployment(), snapshot.taken(), volume));
+                    }
                 }
+            }
+            if (snapshot == null && data.copied().isEmpty()) {
+                unprotected |= data.endangered();
+            } else {
+                covered.addAll(data.migrations());
             }
         }
-        if (parts.isEmpty() || parts.values().stream().anyMatch(part -> part.volume().gone())) {
+        if (parts.isEmpty()) {
             return Optional.empty();
         }
 

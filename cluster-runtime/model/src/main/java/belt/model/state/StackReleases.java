@@ -212,6 +212,13 @@ public record StackReleases(
                 new ReleaseLog(log.last(), restored.number(), log.entries()));
     }
 
+    /// Drops the replaced releases that have a higher number.
+    public StackReleases upTo(long number) {
+        var kept = new ArrayList<>(earlier);
+        kept.subList(0, replaced().size()).removeIf(each -> each.number() > number);
+        return with(kept, log);
+    }
+
     /// Gives the next numbers to the releases that have none.
     ///
     /// @param deployed whether the stack has services, which then are its current release

@@ -24,8 +24,12 @@ class ReturnPointTest {
     private void deploy(boolean succeeds, String job, String... volumes) {
         String id = "d" + (log.last() + 1);
         log = log.adding(id, Revision.NONE, "ada", Instant.EPOCH).withFinished(succeeds);
-        if (!job.isEmpty()) {
-            log = log.risking(id, List.of(job));
+        if (!job.isEmpty() || volumes.length > 0) {
+            log =
+                    log.risking(
+                            id,
+                            job.isEmpty() ? List.of() : List.of(job),
+                            Stream.of(volumes).map(name -> name.replace("!", "")).toList());
         }
         if (volumes.length > 0) {
             var snapshot =
@@ -84,6 +88,62 @@ class ReturnPointTest {
         deploy(false, "migrate", "db");
 
         assertThat(parts(1)).isEmpty();
+    }
+
+    private void forget(String snapshot) {
+        assertThat(snapshots.removeIf(each -> each.name().equals(snapshot))).isTrue();
+    }
+
+    @Test
+    void aSnapshotThatIsGoneMattersOnlyIfItWasTheFirstOfAVolume() {
+        deploy(true, "", "cache");
+        deploy(true, "", "db");
+        deploy(true, "", "db");
+        deploy(true, "", "files");
+
+        forget("d4");
+        assertThat(parts(1)).containsExactly("cache@d2", "db@d3", "files@d5");
+        forget("d3");
+        assertThat(parts(1)).isEmpty();
+    }
+
+    @Test
+    void noVolumeReturnsToAStateAfterAMigrationWithoutASnapshot() {
+        deploy(true, "", "cache");
+        deploy(false, "migrate");
+        deploy(false, "migrate", "db");
+
+        assertThat(parts(1)).isEmpty();
+    }
+
+    @Test
+    void theDataOfAReleaseWithoutAnEntryIsNotThatOfItsPredecessor() {
+        log = new ReleaseLog(2, 2, List.of());
+        deploy(false, "migrate", "db");
+
+        assertThat(parts(2)).containsExactly("db@d3");
+        assertThat(parts(1)).isEmpty();
+    }
+
+    @Test
+    void aRollbackContinuesAfterItHasUsedUpASnapshot() {
+        deploy(true, "", "db");
+        deploy(false, "migrate", "db", "files");
+        log = log.returning(2, List.of("db"), 0);
+        forget("d2");
+
+        assertThat(parts(1)).containsExactly("files@d3");
+    }
+
+    @Test
+    void aHarmlessDeploymentDoesNotInheritTheRiskOfOneThatWasRolledBack() {
+        deploy(false, "migrate", "db");
+        deploy(false, "");
+        assertThat(log.isEndangeredSince(1)).isTrue();
+
+        rollBackCode(1);
+        deploy(false, "");
+        assertThat(log.isEndangeredSince(1)).isFalse();
     }
 
     @Test

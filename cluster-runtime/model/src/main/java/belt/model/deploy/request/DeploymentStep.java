@@ -155,7 +155,9 @@ public sealed interface DeploymentStep {
     /// @param release the target of the rollback
     /// @param first see {@link belt.model.state.ReturnPoint#first}
     /// @param parts empty if an earlier attempt has returned all volumes
-    record ReturnData(long release, long first, List<Part> parts) implements DeploymentStep {
+    /// @param wasFinished whether the stack had a complete release before the rollback
+    record ReturnData(long release, long first, List<Part> parts, boolean wasFinished)
+            implements DeploymentStep {
         /// @param snapshot the name of a {@link belt.model.state.DataSnapshot}
         public record Part(String snapshot, String volume) {}
     }

@@ -4,18 +4,18 @@ import belt.model.Revision;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Finds the commit of a project's directory, and whether it has uncommitted changes. Only the latter needs Git, which runs in the
-/// background. For one thread.
+/// Finds the commit and branch of a project's directory, and whether it has uncommitted changes. The commit does not need Git, which looks
+/// for changes in the background. For one thread.
 public final class GitCheckout {
     /// How long a deployment waits for Git.
     private static final Duration GIT_TIMEOUT = Duration.ofSeconds(1);
@@ -98,7 +98,7 @@ public final class GitCheckout {
             Path common = Files.exists(link) ? own.resolve(Files.readString(link).strip()) : own;
             String head = Files.readString(own.resolve("HEAD")).strip();
             return (head.startsWith(REFERENCE)
-                            ? findBranch(common, head.substring(REFERENCE.length()))
+                            ? resolve(common, head.substring(REFERENCE.length()))
                             : Optional.of(head))
                     .filter(Revision::isHash);
         } catch (IOException | UncheckedIOException | InvalidPathException _) {
@@ -106,7 +106,7 @@ public final class GitCheckout {
         }
     }
 
-    private static Optional<String> findBranch(Path repository, String name) throws IOException {
+    private static Optional<String> resolve(Path repository, String name) throws IOException {
         Path loose = repository.resolve(name);
         if (Files.isRegularFile(loose)) {
             return Optional.of(Files.readString(loose).strip());
@@ -118,25 +118,43 @@ public final class GitCheckout {
         }
     }
 
-    /// Git also knows the commit in a repository whose references are not stored as text.
-    private void askGit(Path root) {
+    /// Empty outside a repository, with a detached head, and if Git is not installed.
+    public static Optional<String> findBranch(Path directory) {
+        try (BufferedReader out =
+                git(directory, "git", "symbolic-ref", "--short", "--quiet", "HEAD")
+                        .start()
+                        .inputReader(StandardCharsets.UTF_8)) {
+            return Optional.ofNullable(out.readLine());
+        } catch (IOException _) {
+            return Optional.empty();
+        }
+    }
+
+    private static ProcessBuilder git(Path directory, String... command) {
         var git =
-                new ProcessBuilder(
-                                List.of(
-                                        program,
-                                        "--no-optional-locks",
-                                        "-c",
-                                        "core.fsmonitor=",
-                                        "status",
-                                        "--porcelain=v2",
-                                        "--branch",
-                                        "--no-ahead-behind",
-                                        "--no-renames",
-                                        "--untracked-files=normal"))
-                        .directory(root.toFile())
+                new ProcessBuilder(command)
+                        .directory(directory.toFile())
                         .redirectError(ProcessBuilder.Redirect.DISCARD);
         // Git sets these for hooks, relative to another directory.
         git.environment().keySet().removeAll(Set.of("GIT_DIR", "GIT_WORK_TREE", "GIT_INDEX_FILE"));
+        return git;
+    }
+
+    /// Git also knows the commit in a repository whose references are not stored as text.
+    private void askGit(Path root) {
+        ProcessBuilder git =
+                git(
+                        root,
+                        program,
+                        "--no-optional-locks",
+                        "-c",
+                        "core.fsmonitor=",
+                        "status",
+                        "--porcelain=v2",
+                        "--branch",
+                        "--no-ahead-behind",
+                        "--no-renames",
+                        "--untracked-files=normal");
         try {
             Process running = git.start();
             process = running;

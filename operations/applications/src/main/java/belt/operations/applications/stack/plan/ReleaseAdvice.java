@@ -12,7 +12,6 @@ import belt.model.state.StackReleases;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /// Tells the operator how to undo a failed deployment together with its changes of data.
 public final class ReleaseAdvice {
@@ -30,27 +29,38 @@ public final class ReleaseAdvice {
         return command(stack, release, "--to " + release.number() + " --with-data");
     }
 
-    /// Has no effect unless the deployment has left the stack as it is now, and the previous release has a snapshot.
+    /// Adds the rollback if the deployment has left the stack as it is now, with data at risk. If no rollback can use the deployment's
+    /// snapshot, it names the copies.
     public static void addTo(
             BeltException failure, ClusterClient manager, String stack, String deployment) {
         try {
             manager.endSnapshot();
+            List<TypedResource<DataSnapshot>> snapshots = manager.deployments().snapshots(stack);
+            if (snapshots.isEmpty()) {
+                return;
+            }
+            Optional<DataSnapshot> own =
+                    snapshots.stream()
+                            .filter(each -> each.name().equals(deployment))
+                            .map(TypedResource::value)
+                            .findFirst();
             StackReleases releases =
                     manager.resources().find(StackReleases.KIND, stack).orElse(StackReleases.NONE);
             Release previous = releases.findPrevious().orElse(null);
             ReleaseLog log = releases.log();
-            if (previous == null
-                    || !releases.isUnfinished()
-                    || log.findDeployment(releases.deployment()).isEmpty()) {
-                return;
-            }
-            List<TypedResource<DataSnapshot>> snapshots = manager.deployments().snapshots(stack);
             // A retry that changes no service is not a release of its own.
-            if (releases.deployment().equals(deployment)
-                    || snapshots.stream().anyMatch(each -> each.name().equals(deployment))) {
-                ReturnPoint.find(log, previous.number(), snapshots)
-                        .ifPresent(point -> advise(failure, stack, previous, point));
+            if (previous != null
+                    && (releases.deployment().equals(deployment) || own.isPresent())
+                    && log.find(log.current()).filter(entry -> !entry.finished()).isPresent()
+                    && log.isEndangeredSince(previous.number())) {
+                ReturnPoint point =
+                        ReturnPoint.find(log, previous.number(), snapshots).orElse(null);
+                if (point != null) {
+                    advise(failure, stack, previous, point);
+                    return;
+                }
             }
+            own.ifPresent(snapshot -> nameCopies(failure, snapshot));
         } catch (BeltException e) {
             failure.addSuppressed(e);
         }
@@ -62,16 +72,32 @@ public final class ReleaseAdvice {
         if (failure.remedy().filter(command::equals).isPresent()) {
             return;
         }
-        String effect =
+        failure.remedy().ifPresent(remedy -> addLine(failure, "to investigate: " + remedy));
+        addLine(
+                failure,
                 "the command below restores release %d and its data, and discards %s"
-                        .formatted(previous.number(), point.describeLoss());
-        failure.withDetail(
-                        Stream.of(
-                                        failure.detail(),
-                                        failure.remedy().map("to investigate: "::concat),
-                                        Optional.of(effect))
-                                .flatMap(Optional::stream)
-                                .collect(Collectors.joining("\n")))
-                .withRemedy(command);
+                        .formatted(previous.number(), point.describeLoss()));
+        failure.withRemedy(command);
+    }
+
+    private static void nameCopies(BeltException failure, DataSnapshot snapshot) {
+        addLine(
+                failure,
+                snapshot.present().stream()
+                        .map(volume ->
+                                "%s of %s on %s"
+                                        .formatted(volume.copy(), volume.name(), volume.hostname()))
+                        .collect(
+                                Collectors.joining(
+                                        ", ",
+                                        "the data from before this attempt is retained as ",
+                                        "; an admin can return to it with belt volume move --retained, which discards later writes")));
+    }
+
+    private static void addLine(BeltException failure, String line) {
+        String before = failure.detail().orElse("");
+        if (!before.contains(line)) {
+            failure.withDetail(before.isEmpty() ? line : before + "\n" + line);
+        }
     }
 }

@@ -126,7 +126,7 @@ public record ReleaseState(StackReleases stored, Release current, DeploymentRequ
                 .isPresent();
     }
 
-    /// The services that a plan creates, changes or removes. A restart is not a change, except that of a migration that was undone.
+    /// The services that a plan creates, changes or removes. A restart is not a change, unless a rollback has discarded what the service did.
     public List<String> changedBy(StackPlan plan) {
         Set<String> removed = plan.removed();
         List<String> moved =
@@ -138,6 +138,7 @@ public record ReleaseState(StackReleases stored, Release current, DeploymentRequ
                                         !isOneOff(spec)
                                                 && (!has(spec)
                                                         || moved.contains(spec.name())
+                                                        || stored.log().isCurrentUndone()
                                                         || stored.log().isUndone(spec.name())))
                                 .map(ServiceSpec::name),
                         current.specs().map(ServiceSpec::name).filter(removed::contains))

@@ -103,7 +103,7 @@ public final class RollbackPlanner {
         steps.add(ImageSteps.inspectionOfRelease(wanted, live));
         steps.add(new ReleaseStep.RestoreRelease(RandomId.next(), stack, state, release));
         if (target.withData()) {
-            steps.addAll(dataSteps(target));
+            steps.addAll(dataSteps(target, state.stored(), wanted));
         }
         steps.add(
                 new ImageStep.RestoreTags(
@@ -168,7 +168,8 @@ public final class RollbackPlanner {
                 .orElse(spec);
     }
 
-    private List<StackStep> dataSteps(RollbackTarget target) {
+    private List<StackStep> dataSteps(
+            RollbackTarget target, StackReleases stored, StackSpec wanted) {
         List<ReturnPoint.Part> parts = target.data().map(ReturnPoint::parts).orElse(List.of());
         List<ClaimSummary> claims = manager.volumes().claims();
         var steps = new ArrayList<StackStep>();
@@ -185,6 +186,20 @@ public final class RollbackPlanner {
             }
             steps.add(new ReleaseStep.ShowVolume(part));
         }
+        var returned = new HashSet<String>();
+        parts.forEach(part -> returned.add(part.volume().name()));
+        stored.log().findLatest().ifPresent(entry -> returned.addAll(entry.data().returned()));
+        for (ClaimSummary claim : claims) {
+            if (!returned.contains(claim.volume())
+                    && wanted.services().values().stream()
+                            .anyMatch(spec -> writes(spec, claim.volume()))) {
+                steps.add(
+                        new StackStep.Keep(
+                                "volume",
+                                claim.volume(),
+                                "no snapshot: it keeps its present data"));
+            }
+        }
         steps.add(
                 new ReleaseStep.ReturnData(
                         new DeploymentStep.ReturnData(
@@ -194,8 +209,16 @@ public final class RollbackPlanner {
                                         .map(part ->
                                                 new DeploymentStep.ReturnData.Part(
                                                         part.snapshot(), part.volume().name()))
-                                        .toList())));
+                                        .toList(),
+                                stored.finished() && !stored.currentSaved())));
         return steps;
+    }
+
+    private static boolean writes(ServiceSpec spec, String claim) {
+        var volumes = new ServiceVolumes(spec);
+        return spec.backup().isEmpty()
+                && volumes.needs(claim)
+                && (volumes.writes(claim) || ProjectMount.isNodePath(claim));
     }
 
     /// @throws BeltException.Refused if a rollback would take services away from their data

@@ -18,6 +18,7 @@ import belt.operations.applications.stack.plan.ReleaseState;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /// The release that a rollback restores, and what becomes of the data.
 ///
@@ -91,12 +92,13 @@ public record RollbackTarget(
         ReleaseLog log = list.state().stored().log();
         List<ReleaseLog.Entry> since = log.since(release.number());
         List<String> migrations =
-                log.entries().isEmpty()
-                        ? changedJobs(list.state(), release)
-                        : since.stream()
-                                .flatMap(entry -> entry.data().migrations().stream())
-                                .distinct()
-                                .toList();
+                Stream.concat(
+                                since.stream().flatMap(entry -> entry.data().migrations().stream()),
+                                log.hasGapAfter(release.number())
+                                        ? changedJobs(list.state(), release).stream()
+                                        : Stream.empty())
+                        .distinct()
+                        .toList();
         return new RollbackTarget(
                 release,
                 log.find(release.number()),
