@@ -130,6 +130,7 @@ class DataRollbackTest {
                 provider: fake
                 machines: [{name: node1, role: manager}]
                 project: .
+                variables: {V: "${V}"}
                 environments: {production: {cluster: demo, project_name: shop}}
                 """);
         String up = "-e production compose up -d";
