@@ -4,16 +4,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import belt.cli.fake.ServedCluster;
 import belt.client.ClaimSummary;
+import belt.client.ServiceSummary;
 import belt.core.codec.RecordCodec;
 import belt.core.tar.TarOutput;
 import belt.daemon.testkit.TestCluster;
 import belt.http.server.Exchange;
+import belt.model.ServiceSpec;
 import belt.model.backup.BackupScope;
 import belt.model.backup.RepositoryRequest;
 import belt.model.backup.SnapshotListing;
 import belt.model.backup.SnapshotPage;
 import belt.model.backup.VolumeHandover;
 import belt.model.backup.VolumeSnapshot;
+import belt.operations.applications.stack.plan.ReleaseState;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -22,6 +25,7 @@ import java.time.Instant;
 import java.util.Base64;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -49,6 +53,7 @@ class RestoreElsewhereTest {
     /// The next job lists snapshots, and so ends by itself.
     private final AtomicBoolean lists = new AtomicBoolean();
 
+    private final List<ServiceSpec> exportJobs = new CopyOnWriteArrayList<>();
     private volatile boolean truncates;
 
     @BeforeEach
@@ -131,6 +136,10 @@ class RestoreElsewhereTest {
             return true;
         }
         if (exchange.path().startsWith("/belt/v1/snapshot-exports/")) {
+            nodes.api().services().list().stream()
+                    .map(ServiceSummary::spec)
+                    .filter(RepositoryRequest::isJob)
+                    .forEach(exportJobs::add);
             var tar = new TarOutput(exchange.stream(200, "application/x-tar"));
             tar.folder("data", 0700, Instant.EPOCH);
             tar.file("data/rows", "42".getBytes(StandardCharsets.UTF_8));
@@ -149,6 +158,7 @@ class RestoreElsewhereTest {
         aCaptureIsNotSplit();
         theLeaderIsAskedForTheTargetsAlone();
         aDirectoryIsWrittenWholeOrNotAtAll();
+        assertThat(exportJobs).isNotEmpty().allMatch(ReleaseState::isOneOff);
         onlyTheSourceMayBelongToAnotherEnvironment();
         assertThat(nodes.api().volumes().claims()).isEqualTo(claims);
         assertThat(nodes.api().services().list())

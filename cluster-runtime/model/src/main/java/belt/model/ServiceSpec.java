@@ -42,7 +42,7 @@ public record ServiceSpec(
         @Nullable EndpointSpec endpoint,
         @Nullable Secret registryAuth,
         @Nullable Dialect storedDialect) {
-    /// Marks the job of a `belt compose run`.
+    /// Marks the job of a `belt compose run`, or of a command that opens a backup repository.
     public static final String ONE_OFF_LABEL = "belt.compose.run";
 
     public ServiceSpec {

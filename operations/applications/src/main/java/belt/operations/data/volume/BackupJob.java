@@ -51,11 +51,14 @@ public record BackupJob(ServiceSummary service, BackupSettings settings) {
         return settings.volume();
     }
 
-    /// A job that runs once on a node, with the secrets of this one but without its settings.
+    /// A job that runs once on a node, with the secrets of this one but without its settings. It is no part of the stack's release, so a
+    /// deployment neither saves nor prunes it while it runs.
     ServiceSpec oneOff(String name, NodeSummary node) {
+        var labels = new HashMap<>(stackLabels());
+        labels.put(ServiceSpec.ONE_OFF_LABEL, service.name());
         return service.spec()
                 .withName(name)
-                .withLabels(stackLabels())
+                .withLabels(labels)
                 .withConstraints(List.of("node.id==" + node.id()));
     }
 
