@@ -16,12 +16,17 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /// A local directory that gets all files of an archive or none: they are extracted beside it, and take its name in one step.
 public final class NewDirectory {
+    private static final Set<PosixFilePermission> PRIVATE =
+            Set.copyOf(PosixFilePermissions.fromString("rwx------"));
+
     private final Environment environment;
     private final Path path;
 
@@ -81,20 +86,30 @@ public final class NewDirectory {
         return path;
     }
 
-    /// The files count as dumps, which no deployment uploads.
+    /// Only the user can enter the directory. Its files count as dumps, which no deployment uploads.
     ///
     /// @param archive its first entry is the directory itself
     public void fill(InputStream archive, Reporter out) throws IOException {
         Path partial = Path.of(path + ".partial-" + RandomId.next().substring(0, 8));
-        environment.expectFile(path);
-        var extraction = new Extraction(partial, entry -> requireNew(partial, entry));
+        Path root = partial.resolve("files");
+        var extraction = new Extraction(root, entry -> requireNew(root, entry));
+        Dumps dumps = Dumps.of(environment);
+        dumps.rememberTree(partial); // A killed command leaves it behind.
+        Files.createDirectory(partial, PosixFilePermissions.asFileAttribute(PRIVATE));
         try {
             extraction.run(archive);
-            if (!Files.isDirectory(partial, LinkOption.NOFOLLOW_LINKS)) {
+            if (!Files.isDirectory(root, LinkOption.NOFOLLOW_LINKS)) {
                 throw new IOException("the archive does not contain a directory");
             }
-            Dumps.of(environment).rememberTree(path);
-            Files.move(partial, path, StandardCopyOption.ATOMIC_MOVE);
+            // The modes in a volume rely on the engine's private directory around it.
+            Files.setPosixFilePermissions(root, PRIVATE);
+            dumps.rememberTree(path);
+            if (Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS)) {
+                Files.delete(path); // Under sudo, only a new directory is given to the user.
+            }
+            environment.expectFile(path);
+            Files.move(root, path, StandardCopyOption.ATOMIC_MOVE);
+
         } catch (UncheckedIOException e) {
             throw e.getCause();
         } finally {
@@ -121,7 +136,7 @@ public final class NewDirectory {
 
     private static void delete(Path path) throws IOException {
         if (Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS)) {
-            Files.setPosixFilePermissions(path, PosixFilePermissions.fromString("rwx------"));
+            Files.setPosixFilePermissions(path, PRIVATE);
             try (Stream<Path> children = Files.list(path)) {
                 for (Path child : children.toList()) {
                     delete(child);

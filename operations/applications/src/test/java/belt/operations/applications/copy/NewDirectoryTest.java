@@ -13,12 +13,18 @@ import belt.operations.workspace.invocation.Reporter;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.SequenceInputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -45,18 +51,50 @@ class NewDirectoryTest {
     }
 
     @Test
-    void anEmptyDirectoryGetsFilesThatNoDeploymentUploads() throws IOException {
-        tar.folder("data", 0755, Instant.EPOCH);
+    void anEmptyDirectoryGetsPrivateFilesThatNoDeploymentUploads() throws IOException {
+        tar.folder("data", 0777, Instant.EPOCH);
         tar.folder("data/base", 0700, Instant.EPOCH);
         tar.file("data/base/1", new byte[3]);
         NewDirectory directory = target();
         fill(directory);
 
         assertThat(root.resolve("out").toFile().list()).containsExactly("files");
+        assertThat(Files.getPosixFilePermissions(directory.path()))
+                .isEqualTo(PosixFilePermissions.fromString("rwx------"));
         var files = new PrivateFiles(List.of(), Set.of(), List.of(), Dumps.of(environment()));
         assertThat(files.find(directory.path().resolve("base/1"))).contains(Withheld.DUMP);
         assertThat(files.find(Files.createFile(directory.path().resolveSibling("files.txt"))))
                 .isEmpty();
+    }
+
+    @Test
+    void noDeploymentUploadsWhatAKilledCommandHasLeft() throws IOException {
+        tar.folder("data", 0755, Instant.EPOCH);
+        tar.file("data/rows", new byte[3]);
+        var seen = new ArrayList<Optional<Withheld>>();
+        var killed =
+                new InputStream() {
+                    @Override
+                    public int read() throws IOException {
+                        var files =
+                                new PrivateFiles(
+                                        List.of(), Set.of(), List.of(), Dumps.of(environment()));
+                        try (Stream<Path> all = Files.walk(root.resolve("out"))) {
+                            all.filter(Files::isRegularFile).map(files::find).forEach(seen::add);
+                        }
+                        throw new IOException("killed");
+                    }
+
+                    @Override
+                    public int read(byte[] into, int offset, int length) throws IOException {
+                        return read();
+                    }
+                };
+        var archive =
+                new SequenceInputStream(new ByteArrayInputStream(bytes.toByteArray()), killed);
+
+        assertThatThrownBy(() -> target().fill(archive, Reporter.SILENT)).hasMessage("killed");
+        assertThat(seen).containsExactly(Optional.of(Withheld.DUMP));
     }
 
     @ParameterizedTest
