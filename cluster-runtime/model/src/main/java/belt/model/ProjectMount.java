@@ -61,9 +61,10 @@ public record ProjectMount(
         return volume.contains(VOLUME_INFIX + "data-");
     }
 
-    /// Whether a volume replaces a bind, and has its files in {@link #CONTENT}.
+    /// Whether a volume replaces a bind, and has its files in {@link #CONTENT}. `dns_bind-config` is an ordinary volume.
     public static boolean replacesBind(String volume) {
-        return volume.contains(VOLUME_INFIX) && !isNodePath(volume);
+        return (isDataVolume(volume) || volume.contains(VOLUME_INFIX + "files-"))
+                && !isNodePath(volume);
     }
 
     /// Whether a claim stands for a directory of its node rather than for a volume.

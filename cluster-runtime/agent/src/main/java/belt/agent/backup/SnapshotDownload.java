@@ -74,8 +74,11 @@ record SnapshotDownload(Restic restic) {
         Path root = requireRoot(snapshot, target);
         new SqliteLogs(root).apply();
         Shipped.markRestored(volume, root);
-        if (ProjectMount.replacesBind(snapshot.volume()) && !ProjectMount.replacesBind(volume)) {
-            root = root.resolve(ProjectMount.CONTENT);
+        Path content = root.resolve(ProjectMount.CONTENT);
+        if (ProjectMount.replacesBind(snapshot.volume())
+                && !ProjectMount.replacesBind(volume)
+                && Files.exists(content, LinkOption.NOFOLLOW_LINKS)) {
+            root = content;
         }
         if (Files.isDirectory(root, LinkOption.NOFOLLOW_LINKS)) {
             Files.move(root, directory, StandardCopyOption.ATOMIC_MOVE);

@@ -19,6 +19,9 @@ record SnapshotExport(Restic restic, Workloads workloads) {
                         copies.resolve("volumes"),
                         PosixFilePermissions.asFileAttribute(
                                 PosixFilePermissions.fromString("rwx------")));
+        var reserve = new DiskReserve(copies, "the download");
+        reserve.require(snapshots.stream().mapToLong(each -> Math.max(0, each.diskBytes())).sum());
+        var download = new SnapshotDownload(restic.using(restic.programs().guardedBy(reserve)));
         for (VolumeSnapshot snapshot : snapshots) {
             String volume = snapshot.volume();
             if (volume.contains("{") || !ClaimLabel.isClaimable(volume)) {
@@ -26,8 +29,7 @@ record SnapshotExport(Restic restic, Workloads workloads) {
             }
             restic.log().accept("fetching snapshot " + snapshot.shortId() + " of " + volume);
             Path files = Files.createDirectory(copies.resolve("files"));
-            new SnapshotDownload(restic)
-                    .into(snapshot, "the export", files, copies.toFile().getUsableSpace());
+            download.into(snapshot, "the export", files, copies.toFile().getUsableSpace());
             Files.move(files, all.resolve(volume), StandardCopyOption.ATOMIC_MOVE);
         }
         return snapshots.size() == 1 ? all.resolve(snapshots.getFirst().volume()) : all;

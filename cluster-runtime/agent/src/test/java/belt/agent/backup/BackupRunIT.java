@@ -156,6 +156,9 @@ class BackupRunIT {
         String config = "shop_bind-data-config";
         job.volumes.put(EMPTY_BIND, VolumeIdentity.create());
         job.volumes.put(config, VolumeIdentity.create());
+        job.volumes.put("dns_bind-zones", VolumeIdentity.create());
+        job.write("dns_bind-zones", "records");
+        Files.createDirectory(job.data("dns_bind-zones").resolve("content"));
         job.write("data", "rows");
         Path uploads = Files.createDirectory(job.data(EMPTY_BIND).resolve("content"));
         Files.writeString(uploads.resolve("photo"), "pixels");
@@ -168,6 +171,7 @@ class BackupRunIT {
         assertThat(all.resolve("data/rows")).hasContent("rows");
         assertThat(all.resolve(EMPTY_BIND).toFile().list()).containsExactly("photo");
         assertThat(all.resolve(config + "/content")).hasContent("setting");
+        assertThat(all.resolve("dns_bind-zones/rows")).hasContent("records");
         assertThat(export.download(List.of(snapshot)).toFile().list()).containsExactly("rows");
     }
 }
