@@ -8,7 +8,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// Tests the SSH servers of broken workers while the plan is made, so that their repair need not wait for the same timeouts. Thread-safe.
@@ -21,7 +23,10 @@ final class EarlySshCheck {
     private volatile @Nullable Check latest;
 
     /// Replaces any earlier check.
-    void start(List<Machine> machines) {
+    ///
+    /// @return whether a machine has responded so far
+    Predicate<Machine> start(List<Machine> machines) {
+        Set<Machine> responded = ConcurrentHashMap.newKeySet();
         var outcomes = new ConcurrentHashMap<String, Outcome<Machine>>();
         latest =
                 machines.isEmpty()
@@ -29,7 +34,7 @@ final class EarlySshCheck {
                         : new Check(
                                 Thread.startVirtualThread(() -> {
                                     try {
-                                        SshBanner.requireAll(machines)
+                                        SshBanner.requireAll(machines, responded::add)
                                                 .forEach(each -> outcomes.put(each.node(), each));
                                     } catch (InterruptedException _) {
                                         Thread.currentThread().interrupt();
@@ -37,13 +42,14 @@ final class EarlySshCheck {
                                 }),
                                 outcomes,
                                 Deadline.in(VALID));
+        return responded::contains;
     }
 
     /// As {@link SshBanner#requireAll}, without testing machines again that have just failed.
     List<Outcome<Machine>> finish(List<Machine> machines) throws InterruptedException {
         Check check = latest;
         if (check == null || check.valid().passed()) {
-            return SshBanner.requireAll(machines);
+            return SshBanner.requireAll(machines, _ -> {});
         }
         check.thread().join();
         var outcomes = new ArrayList<Outcome<Machine>>();
@@ -55,7 +61,7 @@ final class EarlySshCheck {
                 rest.add(machine);
             }
         }
-        outcomes.addAll(SshBanner.requireAll(rest));
+        outcomes.addAll(SshBanner.requireAll(rest, _ -> {}));
         return outcomes;
     }
 }

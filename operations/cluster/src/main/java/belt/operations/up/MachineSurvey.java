@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /// Which machines have a working beltd. Workers that have a session with the leader are not contacted.
 ///
@@ -32,14 +32,14 @@ record MachineSurvey(
         List<Machine> working) {
 
     /// @param confirmIds whether to contact workers whose node ID is not recorded yet
-    /// @param onBroken receives the workers that are not ready, before they are contacted
+    /// @param sshCheck is started for the workers that are not ready
     static MachineSurvey of(
             ClusterState cluster,
             Apis apis,
             ClusterFile file,
             List<Machine> machines,
             boolean confirmIds,
-            Consumer<List<Machine>> onBroken)
+            EarlySshCheck sshCheck)
             throws InterruptedException {
         var likely = new HashSet<String>();
         file.machines().stream()
@@ -97,15 +97,21 @@ record MachineSurvey(
                     doubtful.add(machine);
                 }
             }
-            onBroken.accept(
-                    doubtful.stream()
-                            .filter(each ->
-                                    nodes.findOfMachine(each.name())
-                                            .filter(node -> !node.ready())
-                                            .isPresent())
-                            .toList());
+            Predicate<Machine> alive =
+                    sshCheck.start(
+                            doubtful.stream()
+                                    .filter(each ->
+                                            nodes.findOfMachine(each.name())
+                                                    .filter(node -> !node.ready())
+                                                    .isPresent())
+                                    .toList());
             doubtful.removeIf(each -> !uncontacted.contains(each.name()));
-            reached.addAll(apis.answeringPromptly(doubtful, nodes::isDown));
+            List<Apis.Reached> quick = apis.answeringPromptly(doubtful, nodes::isDown);
+            reached.addAll(quick);
+            // A slow machine that has left the swarm is down too, and only it can say so.
+            quick.forEach(each -> doubtful.remove(each.machine()));
+            doubtful.removeIf(each -> !nodes.isDown(each) || !alive.test(each));
+            reached.addAll(apis.answeringPromptly(doubtful, _ -> false));
         }
         reached.forEach(each -> working.add(each.machine().name()));
         var managers = new HashSet<String>();

@@ -84,7 +84,8 @@ final class ProvisioningBatch {
                 SshBanner.requireAll(
                         inventory.require(names).stream()
                                 .filter(each -> each.addresses().isEmpty() || shouldBeUp(each))
-                                .toList()),
+                                .toList(),
+                        _ -> {}),
                 "are not responding");
         skipped.accept(
                 SshCheck.runCommand(

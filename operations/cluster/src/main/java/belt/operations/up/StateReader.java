@@ -38,18 +38,17 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
-import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Reads the current state.
 ///
-/// @param onBroken receives the workers that will probably be repaired, as soon as they are known
+/// @param sshCheck is started for the workers that will probably be repaired, as soon as they are known
 record StateReader(
         ClusterState cluster,
         MachineListing listing,
         Apis apis,
-        Consumer<List<Machine>> onBroken,
+        EarlySshCheck sshCheck,
         InstantSource clock) {
     private static final int MAX_PARALLEL = 32;
     private static final Duration IMAGE_TIMEOUT = Duration.ofSeconds(3);
@@ -130,7 +129,7 @@ record StateReader(
                 machines.stream()
                         .filter(machine -> machine.state() == MachineState.ACTIVE)
                         .toList();
-        return MachineSurvey.of(cluster, apis, file, active, save, save ? onBroken : _ -> {});
+        return MachineSurvey.of(cluster, apis, file, active, save, sshCheck);
     }
 
     /// Leaves out cloud machines that `up` ordered, and that failed or disappeared before they ever ran. They count as missing, and

@@ -54,7 +54,11 @@ public record UpRunner(
         List<UpStep> steps = plan.steps().stream().filter(step -> !needsStacks(step)).toList();
         if (steps.stream()
                 .allMatch(repairs::takesAll)) { // nothing that others must see or wait for
-            steps.forEach(step -> repairs.takeWorkers((UpStep.Repair) step));
+            if (!steps.isEmpty()) {
+                stop.check();
+                steps.forEach(step -> repairs.takeWorkers((UpStep.Repair) step));
+                recorder.nothingLeft();
+            }
         } else {
             try (Progress shown = display.get()) {
                 recorder.run(

@@ -285,7 +285,7 @@ public final class UpWiring {
                 context.cluster(),
                 workspace.listing(),
                 access.apis(),
-                sshCheck::start,
+                sshCheck,
                 context.environment().clock());
     }
 

@@ -9,7 +9,9 @@ import belt.provision.ssh.connect.SshTarget;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 
 /// Tests within seconds whether an SSH server responds. A login would wait much longer.
 public final class SshBanner {
@@ -20,16 +22,21 @@ public final class SshBanner {
     private SshBanner() {}
 
     /// {@link #require} for many machines at once.
-    public static List<Outcome<Machine>> requireAll(List<Machine> machines)
-            throws InterruptedException {
-        return machines.isEmpty()
-                ? List.of()
-                : new Fanout(MAX_CONNECTIONS)
-                        .run(
-                                machines.stream()
-                                        .map(each ->
-                                                new Fanout.Job<>(each.name(), () -> require(each)))
-                                        .toList());
+    ///
+    /// @param passed receives each machine as soon as it has passed, on any thread
+    public static List<Outcome<Machine>> requireAll(
+            List<Machine> machines, Consumer<Machine> passed) throws InterruptedException {
+        var jobs = new ArrayList<Fanout.Job<Machine>>();
+        for (Machine machine : machines) {
+            jobs.add(
+                    new Fanout.Job<>(
+                            machine.name(),
+                            () -> {
+                                passed.accept(require(machine));
+                                return machine;
+                            }));
+        }
+        return jobs.isEmpty() ? List.of() : new Fanout(MAX_CONNECTIONS).run(jobs);
     }
 
     /// A machine behind a jump host passes untested.

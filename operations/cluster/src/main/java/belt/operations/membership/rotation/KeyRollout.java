@@ -22,6 +22,7 @@ import belt.operations.access.ssh.SshBanner;
 import belt.operations.access.ssh.SshFanout;
 import belt.operations.workspace.cluster.RetiredKeys;
 import belt.operations.workspace.cluster.StagedKeys;
+import belt.operations.workspace.cluster.StoppedMachines;
 import belt.operations.workspace.invocation.Limits;
 import belt.operations.workspace.state.ClusterState;
 import belt.provider.Machine;
@@ -104,13 +105,15 @@ public final class KeyRollout {
         List<Machine> down =
                 cluster.inventory().machines().stream()
                         .filter(each -> nodes.isDown(each) && !each.addresses().isEmpty())
-                        .filter(each -> !unreachable.containsKey(each.name()))
+                        .filter(each ->
+                                !unreachable.containsKey(each.name())
+                                        && !StoppedMachines.isRecorded(each))
                         .filter(each ->
                                 nodes.findOfMachine(each.name())
                                         .filter(NodeSummary::manager)
                                         .isEmpty())
                         .toList();
-        for (Outcome<Machine> outcome : SshBanner.requireAll(down)) {
+        for (Outcome<Machine> outcome : SshBanner.requireAll(down, _ -> {})) {
             if (outcome instanceof Outcome.Failed<Machine>(var name, var problem)) {
                 unreachable.put(name, problem);
             }
