@@ -123,7 +123,7 @@ step("a good release passes in time", this::measure),
     }
 
     private void previewWithoutData(SoftAssertions softly) {
-        sh.ok(BAD_RELEASE + UP + " --preview=empty");
+        sh.ok(BAD_RELEASE + "DB_PASSWORD=own " + UP + " --preview=empty");
         softly.assertThat(sh.ok("visit shop-empty.preview.www.shop.test/order/eve")).isEqualTo("1 200");
         softly.assertThat(sh.ok("visit www.shop.test/")).isEqualTo(ORDERS + " 200");
         sh.ok("belt compose -p shop-empty down -y --accept-risk data-loss");
