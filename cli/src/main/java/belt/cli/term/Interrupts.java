@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// The lock guards the fields; nothing is called while it is held.
 public final class Interrupts implements StopRequest {
-    /// Work in progress. Closing it gives the signals back to the JVM.
+    /// Work in progress. Closing it gives the signals back to the enclosing scope, or else to the JVM.
     public interface Scope extends StopRequest, AutoCloseable {
         /// From now on the first signal interrupts this thread too: for waits outside of steps, which may be cut short.
         void interruptible(boolean on);
@@ -80,6 +80,7 @@ public final class Interrupts implements StopRequest {
     private Scope begin(String what, @Nullable String command) {
         var begun = new Work();
         synchronized (lock) {
+            begun.outer = work;
             work = begun;
             meaning = what;
             goOn = command;
@@ -163,6 +164,7 @@ public final class Interrupts implements StopRequest {
 
     private final class Work implements Scope {
         private final Thread thread = Thread.currentThread();
+        private @Nullable Work outer;
         private @Nullable Object beforeInt;
         private @Nullable Object beforeTerm;
         private boolean waiting;
@@ -197,7 +199,10 @@ public final class Interrupts implements StopRequest {
         @Override
         public void close() {
             synchronized (lock) {
-                work = null;
+                waiting = false;
+                if (work == this) {
+                    work = outer;
+                }
             }
             Signals.restore("INT", beforeInt);
             Signals.restore("TERM", beforeTerm);

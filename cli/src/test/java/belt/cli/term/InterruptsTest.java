@@ -69,6 +69,15 @@ class InterruptsTest {
     }
 
     @Test
+    void aScopeOutlastsThoseInsideIt() {
+        try (var _ = interrupts.remoteCommand()) {
+            interrupts.watching("belt op ls").close();
+            interrupts.arrived(2);
+            assertThat(Thread.interrupted()).isTrue();
+        }
+    }
+
+    @Test
     void aStepIsNotCut() {
         try (var scope = interrupts.during("belt up")) {
             interrupts.arrived(2);
