@@ -1,7 +1,5 @@
 package belt.operations.applications.bind;
 
-import java.util.stream.Collectors;
-
 import belt.client.ClusterClient;
 import belt.client.ServiceSummary;
 import belt.client.TaskSamples;
@@ -24,6 +22,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// What earlier deployments have made of a project's binds.
@@ -106,7 +105,14 @@ public record BindState(
 
     /// Without the other volumes.
     public BindState only(Predicate<String> volume) {
-        return new BindState(services, volumes.stream().filter(volume).collect(Collectors.toCollection(TreeSet::new)), populated, nodePaths, statuses, hasImage, stored);
+        return new BindState(
+                services,
+                volumes.stream().filter(volume).collect(Collectors.toCollection(TreeSet::new)),
+                populated,
+                nodePaths,
+                statuses,
+                hasImage,
+                stored);
     }
 
     private static boolean isRejected(TaskSamples samples, ServiceSummary service) {

@@ -16,15 +16,15 @@ import java.util.stream.Stream;
 public final class StoredNames {
     private final Set<String> stored;
     private final boolean known;
- private final Set<String> assumable;
+    private final Set<String> assumable;
     private final Set<String> asked = ConcurrentHashMap.newKeySet();
     private final Set<String> assumed = ConcurrentHashMap.newKeySet();
     private final Set<String> overridden = new ConcurrentSkipListSet<>();
     private final Set<String> misplaced = ConcurrentHashMap.newKeySet();
 
     private StoredNames(Set<String> stored, boolean known, Set<String> assumable) {
- this.assumable = Set.copyOf(assumable);
- this.stored = Set.copyOf(stored);
+        this.assumable = Set.copyOf(assumable);
+        this.stored = Set.copyOf(stored);
         this.known = known;
     }
 

@@ -1,7 +1,5 @@
 package belt.operations.applications.deploy;
 
-import belt.operations.applications.stack.planner.PreviewStack;
-
 import belt.client.ClusterClient;
 import belt.client.ServiceSummary;
 import belt.core.BeltException;
@@ -29,6 +27,7 @@ import belt.operations.applications.stack.image.ImageLogins;
 import belt.operations.applications.stack.image.Images;
 import belt.operations.applications.stack.image.RegistryLogins;
 import belt.operations.applications.stack.plan.StackPlan;
+import belt.operations.applications.stack.planner.PreviewStack;
 import belt.operations.applications.stack.planner.StackPlanner;
 import belt.operations.workspace.invocation.Environment;
 import belt.operations.workspace.invocation.Reporter;
@@ -157,7 +156,14 @@ public final class Application {
 
     /// @param preview made from this application's spec
     public Application inPreview(PreviewStack preview) {
-        return new Application(out, compose, preview.spec(), logins, planner.previewing(preview), restarts, environment);
+        return new Application(
+                out,
+                compose,
+                preview.spec(),
+                logins,
+                planner.previewing(preview),
+                restarts,
+                environment);
     }
 
     public boolean isPreview() {

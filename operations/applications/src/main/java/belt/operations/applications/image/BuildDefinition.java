@@ -85,8 +85,18 @@ public record BuildDefinition(
     }
 
     public BuildDefinition alsoNamed(String image) {
-        return new BuildDefinition(place, context, dockerfile, inline, options, platforms, contexts, secrets, extraHosts,
-            Stream.concat(names.stream(), Stream.of(image)).toList(), deployed);
+        return new BuildDefinition(
+                place,
+                context,
+                dockerfile,
+                inline,
+                options,
+                platforms,
+                contexts,
+                secrets,
+                extraHosts,
+                Stream.concat(names.stream(), Stream.of(image)).toList(),
+                deployed);
     }
 
     /// The Dockerfile, if it exists. Docker also accepts the default name in lower case.

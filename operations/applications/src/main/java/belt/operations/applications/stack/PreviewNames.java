@@ -1,10 +1,10 @@
 package belt.operations.applications.stack;
 
 import belt.core.BeltException;
-import java.util.Locale;
+import belt.core.Sha256;
 import belt.model.state.PreviewRequest;
 import belt.operations.workspace.invocation.RequestProblem;
-import belt.core.Sha256;
+import java.util.Locale;
 
 /// The names of previews and rehearsals, which are also parts of host names.
 public final class PreviewNames {
@@ -18,12 +18,16 @@ public final class PreviewNames {
     public static String ofPreview(String project, String name) {
         if (slug(name).isEmpty()) {
             throw new BeltException.InvalidInput(
-                    RequestProblem.BAD_VALUE,
-                    "the name of a preview needs an ASCII letter or a digit, but is '" + name + "'")
+                            RequestProblem.BAD_VALUE,
+                            "the name of a preview needs an ASCII letter or a digit, but is '"
+                                    + name
+                                    + "'")
                     .withRemedy("belt compose up --preview=NAME");
         }
         String whole = slug(project + "-" + name);
-        return whole.length() <= PreviewRequest.MAX_NAME ? whole : withSuffix(whole, Sha256.ofText(whole).substring(0, HASH_DIGITS));
+        return whole.length() <= PreviewRequest.MAX_NAME
+                ? whole
+                : withSuffix(whole, Sha256.ofText(whole).substring(0, HASH_DIGITS));
     }
 
     /// @param id the random ID of its request

@@ -1,17 +1,16 @@
 package belt.operations.applications.stack.image;
 
-import belt.operations.applications.stack.PullPolicy;
-import belt.model.ServiceName;
-
 import belt.client.ClusterClient;
 import belt.client.ServiceSummary;
 import belt.core.StackLabel;
 import belt.model.Dialect;
+import belt.model.ServiceName;
 import belt.model.ServiceSpec;
 import belt.model.image.ClusterImage;
 import belt.model.image.ImageName;
 import belt.model.state.ImageTags;
 import belt.operations.applications.stack.LiveStack;
+import belt.operations.applications.stack.PullPolicy;
 import belt.operations.applications.stack.StackSpec;
 import belt.operations.workspace.cluster.HelloSource;
 import java.util.List;
@@ -38,15 +37,24 @@ public record KnownImages(ImageTags tags, List<ServiceSpec> own, List<ServiceSpe
     }
 
     /// A stack with the registry images that a deployment of the same files would give another project.
-    public static StackSpec asIn(String project, ClusterClient manager, StackSpec stack, LiveStack live) {
-        KnownImages known = read(manager, stack, live.of(project).services().stream().map(ServiceSummary::spec).toList(), live);
+    public static StackSpec asIn(
+            String project, ClusterClient manager, StackSpec stack, LiveStack live) {
+        KnownImages known =
+                read(
+                        manager,
+                        stack,
+                        live.of(project).services().stream().map(ServiceSummary::spec).toList(),
+                        live);
         return stack.mapServices(spec -> {
             PullPolicy policy = stack.source().pull(spec.name());
-            if (!isRemembered(spec) || (policy != PullPolicy.Fixed.MISSING && policy != PullPolicy.Fixed.NEVER)) {
+            if (!isRemembered(spec)
+                    || (policy != PullPolicy.Fixed.MISSING && policy != PullPolicy.Fixed.NEVER)) {
                 return spec;
             }
             String name = ServiceName.of(project, ServiceName.key(stack.name(), spec));
-            return known.resolve(spec.withName(name).withLabel(StackLabel.NAME, project)).map(other -> withImageOf(other, spec)).orElse(spec);
+            return known.resolve(spec.withName(name).withLabel(StackLabel.NAME, project))
+                    .map(other -> withImageOf(other, spec))
+                    .orElse(spec);
         });
     }
 

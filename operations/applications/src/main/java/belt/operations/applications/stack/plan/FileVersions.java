@@ -126,7 +126,7 @@ public final class FileVersions {
     }
 
     /// The service with another name for a secret or config that it uses.
- public static ServiceSpec renamed(ServiceSpec service, FileSpec file, String version) {
+    public static ServiceSpec renamed(ServiceSpec service, FileSpec file, String version) {
         List<FileReference> references =
                 references(service, file.kind())
                         .map(each ->

@@ -1,16 +1,15 @@
 package belt.operations.applications.stack.planner;
 
+import belt.model.ServiceSpec;
 import belt.model.route.Acme;
-import java.util.function.Consumer;
+import belt.model.route.Route;
+import belt.model.state.PreviewRequest;
+import belt.operations.applications.stack.PreviewNames;
 import java.util.HashMap;
 import java.util.Locale;
-import belt.operations.applications.stack.PreviewNames;
-import belt.model.state.PreviewRequest;
-import belt.model.ServiceSpec;
 import java.util.Set;
 import java.util.TreeSet;
-
-import belt.model.route.Route;
+import java.util.function.Consumer;
 
 /// Gives the routes of a preview host names of their own.
 ///
@@ -22,7 +21,9 @@ record PreviewRoutes(PreviewRequest preview, Set<String> hosts, String login) {
         var labels = new HashMap<>(spec.labels());
         if (preview.release()) {
             spec.routes().forEach(route -> dropped.accept("the route " + route.place()));
-            labels.keySet().removeIf(label -> label.startsWith(Route.PREFIX) || label.startsWith(Acme.PREFIX));
+            labels.keySet()
+                    .removeIf(label ->
+                            label.startsWith(Route.PREFIX) || label.startsWith(Acme.PREFIX));
             return spec.withLabels(labels);
         }
         for (String label : new TreeSet<>(labels.keySet())) {

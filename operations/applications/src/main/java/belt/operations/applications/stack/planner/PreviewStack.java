@@ -1,46 +1,43 @@
 package belt.operations.applications.stack.planner;
 
-import java.util.ArrayList;
 import belt.core.BeltException;
 import belt.core.Bytes;
-import java.util.stream.Collectors;
-import belt.model.project.Confined;
-import belt.model.project.Confinement;
-import java.util.function.Consumer;
-import belt.spec.check.FileCheck;
+import belt.core.StackLabel;
 import belt.model.FileKind;
 import belt.model.FileSpec;
-import belt.operations.applications.stack.plan.FileVersions;
-import java.util.HashMap;
-import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
-import java.util.List;
-import belt.operations.applications.stack.LiveStack;
-import java.util.Map;
 import belt.model.NetworkAttachmentConfig;
 import belt.model.NetworkSpec;
-import belt.operations.applications.stack.ObjectName;
-import java.util.Objects;
-import java.util.Optional;
-import java.util.regex.Pattern;
 import belt.model.PortConfig;
-import belt.model.state.PreviewRequest;
 import belt.model.PrivatePort;
-import belt.operations.workspace.invocation.RequestProblem;
 import belt.model.SecretReferences;
 import belt.model.ServiceName;
 import belt.model.ServiceSpec;
-import java.util.Set;
-import belt.core.StackLabel;
-import belt.operations.applications.stack.plan.StackPlan;
+import belt.model.VersionedNames;
+import belt.model.project.Confined;
+import belt.model.project.Confinement;
+import belt.model.route.Route;
+import belt.model.state.PreviewRequest;
+import belt.operations.applications.stack.LiveStack;
+import belt.operations.applications.stack.ObjectName;
 import belt.operations.applications.stack.StackSource;
 import belt.operations.applications.stack.StackSpec;
+import belt.operations.applications.stack.plan.FileVersions;
+import belt.operations.applications.stack.plan.StackPlan;
 import belt.operations.applications.stack.plan.StackStep;
+import belt.operations.workspace.invocation.RequestProblem;
+import belt.spec.check.FileCheck;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
-import belt.model.VersionedNames;
-
-import belt.model.route.Route;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// A project's objects in the form that a preview deploys: with names of their own, and without what would collide with the source. Mounts are
@@ -54,7 +51,13 @@ public final class PreviewStack {
 
         /// @param passwords in the format of `htpasswd`
         public static Login of(String stack, String passwords) {
-            var file = new FileSpec(FileKind.SECRET, name(stack), Map.of(StackLabel.NAME, stack), "", Bytes.of(passwords.getBytes(StandardCharsets.UTF_8)));
+            var file =
+                    new FileSpec(
+                            FileKind.SECRET,
+                            name(stack),
+                            Map.of(StackLabel.NAME, stack),
+                            "",
+                            Bytes.of(passwords.getBytes(StandardCharsets.UTF_8)));
             return new Login(file.name(), List.of(file));
         }
 
@@ -86,17 +89,24 @@ public final class PreviewStack {
         var routes =
                 new PreviewRoutes(
                         preview,
-                        read.services().values().stream().flatMap(each -> each.routes().stream()).map(Route::host).collect(Collectors.toSet()),
+                        read.services().values().stream()
+                                .flatMap(each -> each.routes().stream())
+                                .map(Route::host)
+                                .collect(Collectors.toSet()),
                         login.secret());
         var services = new LinkedHashMap<String, ServiceSpec>();
-        read.services().forEach((name, service) -> {
-            Confined<ServiceSpec> confined = rules.confine(service);
-            if (confined.spec() == null) {
-                confined.dropped().forEach(drop(name));
-            } else {
-                services.put(name, withSourceAliases(withoutEntrances(routes.applyTo(service, drop(name)))));
-            }
-        });
+        read.services()
+                .forEach((name, service) -> {
+                    Confined<ServiceSpec> confined = rules.confine(service);
+                    if (confined.spec() == null) {
+                        confined.dropped().forEach(drop(name));
+                    } else {
+                        services.put(
+                                name,
+                                withSourceAliases(
+                                        withoutEntrances(routes.applyTo(service, drop(name)))));
+                    }
+                });
         var files = new ArrayList<>(login.files());
         for (FileSpec file : read.files()) {
             if (services.values().stream().anyMatch(each -> FileVersions.uses(each, file))) {
@@ -116,8 +126,12 @@ public final class PreviewStack {
     public void requireSecrets(Set<String> stored) {
         List<String> missing =
                 Stream.concat(
-                                spec.services().values().stream().flatMap(each -> SecretReferences.in(each.container()).stream()),
-                                spec.files().stream().flatMap(file -> SecretReferences.inFile(file.labels()).stream()))
+                                spec.services().values().stream()
+                                        .flatMap(each ->
+                                                SecretReferences.in(each.container()).stream()),
+                                spec.files().stream()
+                                        .flatMap(file ->
+                                                SecretReferences.inFile(file.labels()).stream()))
                         .filter(name -> !stored.contains(name))
                         .distinct()
                         .sorted()
@@ -125,8 +139,11 @@ public final class PreviewStack {
         if (!missing.isEmpty()) {
             throw new BeltException.InvalidInput(
                             RequestProblem.BAD_VALUE,
-                            "a preview without data gets no stored secrets of %s, so it needs its own values for %s".formatted(rules.source(), String.join(", ", missing)))
-                    .withDetail("set these variables in the shell, or pass --data-from " + rules.source());
+                            "a preview without data gets no stored secrets of %s, so it needs its own values for %s"
+                                    .formatted(rules.source(), String.join(", ", missing)))
+                    .withDetail(
+                            "set these variables in the shell, or pass --data-from "
+                                    + rules.source());
         }
     }
 
@@ -142,7 +159,9 @@ public final class PreviewStack {
     /// The source has the same ports, on the routing mesh or in the node's network.
     private ServiceSpec withoutEntrances(ServiceSpec service) {
         Consumer<String> drop = drop(service.name());
-        Stream.concat(service.ports().stream().map(PortConfig::target), service.privatePorts().stream().map(PrivatePort::target))
+        Stream.concat(
+                        service.ports().stream().map(PortConfig::target),
+                        service.privatePorts().stream().map(PrivatePort::target))
                 .forEach(port -> drop.accept("the published port " + port));
         var networks = new ArrayList<>(service.task().networks());
         if (networks.removeIf(each -> each.target().equals("host"))) {
@@ -150,18 +169,27 @@ public final class PreviewStack {
         }
         return (service.ports().isEmpty() ? service : service.withPorts(List.of()))
                 .withPrivatePorts(List.of())
-                
                 .changeTask(task -> task.withNetworks(networks));
     }
 
     /// An application may call its database `shop_db` or `shop-db-1`. In the preview, these names lead to the preview's.
     private ServiceSpec withSourceAliases(ServiceSpec service) {
         String key = ServiceName.key(rules.stack(), service);
-        List<String> names = List.of(ServiceName.of(rules.source(), key), rules.source() + "-" + key + "-1");
+        List<String> names =
+                List.of(ServiceName.of(rules.source(), key), rules.source() + "-" + key + "-1");
         List<NetworkAttachmentConfig> networks =
                 service.task().networks().stream()
-                        .map(each -> each.aliases().isEmpty() ? each
-                                : new NetworkAttachmentConfig(each.target(), Stream.concat(each.aliases().stream(), names.stream()).distinct().toList(), each.driverOptions()))
+                        .map(each ->
+                                each.aliases().isEmpty()
+                                        ? each
+                                        : new NetworkAttachmentConfig(
+                                                each.target(),
+                                                Stream.concat(
+                                                                each.aliases().stream(),
+                                                                names.stream())
+                                                        .distinct()
+                                                        .toList(),
+                                                each.driverOptions()))
                         .toList();
         return service.changeTask(task -> task.withNetworks(networks));
     }
@@ -170,10 +198,14 @@ public final class PreviewStack {
     private Map<String, NetworkSpec> networks(StackSpec read) {
         Stream<NetworkSpec> external =
                 read.source().external().stream()
-                        .filter(each -> each.kind() == ObjectName.Kind.NETWORK && !NetworkAttachmentConfig.ON_EVERY_NODE.contains(each.name()))
+                        .filter(each ->
+                                each.kind() == ObjectName.Kind.NETWORK
+                                        && !NetworkAttachmentConfig.ON_EVERY_NODE.contains(
+                                                each.name()))
                         .map(each -> NetworkSpec.overlay(each.name()));
         var own = new LinkedHashMap<String, NetworkSpec>();
-        for (NetworkSpec network : Stream.concat(read.networks().values().stream(), external).toList()) {
+        for (NetworkSpec network :
+                Stream.concat(read.networks().values().stream(), external).toList()) {
             Confined<NetworkSpec> confined = rules.confine(network);
             NetworkSpec result = Objects.requireNonNull(confined.spec());
             confined.dropped().forEach(drop(result.name()));
@@ -184,29 +216,42 @@ public final class PreviewStack {
 
     private StackSource source(StackSource read) {
         return new StackSource(
-                read.places(), read.dependencies(), read.builds(), read.pulls(), read.binds(), read.rootPaths(),
+                read.places(),
+                read.dependencies(),
+                read.builds(),
+                read.pulls(),
+                read.binds(),
+                read.rootPaths(),
                 read.external().stream()
-                        .filter(each -> each.kind() != ObjectName.Kind.NETWORK && each.kind() != ObjectName.Kind.VOLUME)
+                        .filter(each ->
+                                each.kind() != ObjectName.Kind.NETWORK
+                                        && each.kind() != ObjectName.Kind.VOLUME)
                         .collect(Collectors.toSet()),
                 read.unclaimed().stream().map(rules::ownName).collect(Collectors.toSet()),
-                read.withoutSnapshots(), List.of(), read.notices(), read.ownership());
+                read.withoutSnapshots(),
+                List.of(),
+                read.notices(),
+                read.ownership());
     }
 
     /// @param planned has its final mounts
     StackSpec confine(StackSpec planned) {
         var services = new LinkedHashMap<String, ServiceSpec>();
-        planned.services().forEach((name, service) -> {
-            Confined<ServiceSpec> confined = rules.confine(service);
-            confined.dropped().forEach(drop(name));
-            services.compute(name, (_, _) -> confined.spec());
-        });
-        return new StackSpec(planned.name(), planned.networks(), planned.files(), services, planned.source());
+        planned.services()
+                .forEach((name, service) -> {
+                    Confined<ServiceSpec> confined = rules.confine(service);
+                    confined.dropped().forEach(drop(name));
+                    services.compute(name, (_, _) -> confined.spec());
+                });
+        return new StackSpec(
+                planned.name(), planned.networks(), planned.files(), services, planned.source());
     }
 
     /// The plan with a line for each object that has lost something.
     StackPlan addTo(StackPlan plan) {
         var steps = new ArrayList<>(plan.steps());
-        dropped.forEach((name, lost) -> steps.add(new StackStep.Keep("dropped", name, String.join(", ", lost))));
+        dropped.forEach((name, lost) ->
+                steps.add(new StackStep.Keep("dropped", name, String.join(", ", lost))));
         return new StackPlan(plan.stack(), steps);
     }
 }

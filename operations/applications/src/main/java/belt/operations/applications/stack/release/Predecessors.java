@@ -1,7 +1,5 @@
 package belt.operations.applications.stack.release;
 
-import belt.model.state.ProjectPreview;
-
 import belt.client.ClusterClient;
 import belt.client.ServiceSummary;
 import belt.model.DataChange;
@@ -10,6 +8,7 @@ import belt.model.ServiceSpec;
 import belt.model.TypedResource;
 import belt.model.image.ClusterImage;
 import belt.model.image.ImageName;
+import belt.model.state.ProjectPreview;
 import belt.model.state.Release;
 import belt.model.state.StackReleases;
 import belt.operations.applications.service.BackupSpecs;
@@ -146,13 +145,15 @@ public final class Predecessors {
     /// The services of the most recent project that this new one appears to continue, by their new names.
     private Map<String, ServiceSpec> findInFormerProject(
             ClusterClient manager, ReleaseStep.RecordRelease step) {
-        List<String> previews = manager.projectPreviews().list().stream().map(ProjectPreview::stack).toList();
+        List<String> previews =
+                manager.projectPreviews().list().stream().map(ProjectPreview::stack).toList();
         if (previews.contains(step.stack().name())) {
             return Map.of();
         }
         List<ServiceSummary> services = manager.services().list();
         for (TypedResource<StackReleases> other :
-                manager.resources().list(StackReleases.KIND).stream().filter(each -> !previews.contains(each.name()))
+                manager.resources().list(StackReleases.KIND).stream()
+                        .filter(each -> !previews.contains(each.name()))
                         .sorted(
                                 Comparator.comparingLong(each ->
                                         each.value().isExpired() ? 0 : -each.meta().version()))
