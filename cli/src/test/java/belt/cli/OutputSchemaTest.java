@@ -43,6 +43,22 @@ class OutputSchemaTest {
     /// Documents of the Docker API.
     private static final Set<String> SPECS = Set.of("before", "after");
 
+    /// What needs a real leader. `PreviewCommandsTest` compares it with the commands' output.
+    static final Map<String, String> OF_PREVIEWS =
+            Map.of(
+                    "belt stack ls",
+                    """
+                    [{"kind":"stack","name":"","services":0,"preview":{"source":"","data":true,"state":"","expires":""}}]
+                    """,
+                    "belt compose up --rehearse",
+                    """
+                    [{"kind":"step","name":"","result":"","milliseconds":0,"detail":""}]
+                    """);
+
+    static Map<String, Object> schemaOf(String json) {
+        return schema("", requireNonNull(JsonReader.parse(json)));
+    }
+
     /// `-Dgolden.update` writes the file anew. A member that disappears or changes its type breaks programs.
     @Test
     void theFileSaysWhatTheCommandsPrint(@TempDir Path folder)
@@ -70,6 +86,7 @@ class OutputSchemaTest {
                                 schema("", plan)));
             }
         }
+        OF_PREVIEWS.forEach((command, sample) -> merge(schemas, Map.of(command, schemaOf(sample))));
         Map<String, Object> file = new LinkedHashMap<>();
         file.put("$schema", "https://json-schema.org/draft/2020-12/schema");
         file.put("$defs", schemas);

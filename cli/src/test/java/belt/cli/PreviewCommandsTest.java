@@ -18,6 +18,7 @@ import belt.daemon.testkit.FakeTasks;
 import belt.daemon.testkit.TestCluster;
 import belt.http.server.Exchange;
 import belt.model.ServiceSpec;
+import belt.model.ServiceVolumes;
 import belt.model.TypedResource;
 import belt.model.route.Route;
 import belt.model.state.PreviewRequest;
@@ -34,9 +35,13 @@ import java.time.Instant;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -64,7 +69,7 @@ class PreviewCommandsTest {
                 deploy: {update_config: {monitor: 1ms}}
                 x-belt: {routes: [{host: shop.test, https: false}]}
               migrate: {image: belt.internal/app:1, command: [RELEASE], depends_on: [db]}
-              db: {image: belt.internal/app:1, volumes: ["rows:/rows"], deploy: {update_config: {monitor: 1ms}}}
+              db: {image: belt.internal/app:1, command: ["--database=${COMPOSE_PROJECT_NAME}"], volumes: ["rows:/rows"], deploy: {update_config: {monitor: 1ms}}}
             volumes:
               rows: {x-belt: {backup: {repository: /backups, password: restic}}}
             secrets:
@@ -81,6 +86,7 @@ class PreviewCommandsTest {
     private final Map<String, PreviewRequest> withData = new ConcurrentHashMap<>();
 
     private final List<Seed> seeds = new CopyOnWriteArrayList<>();
+    private final AtomicInteger taskReads = new AtomicInteger();
 
     @BeforeEach
     void begin() throws IOException {
@@ -133,7 +139,12 @@ class PreviewCommandsTest {
     }
 
     private void write(String release) throws IOException {
-        Files.writeString(folder.resolve("compose.yaml"), FILE.replace("RELEASE", release));
+        write(release, file -> file);
+    }
+
+    private void write(String release, UnaryOperator<String> edit) throws IOException {
+        Files.writeString(
+                folder.resolve("compose.yaml"), edit.apply(FILE.replace("RELEASE", release)));
     }
 
     private String belt(int exit, String line) {
@@ -142,6 +153,9 @@ class PreviewCommandsTest {
     }
 
     private boolean answer(Exchange exchange) throws IOException, InterruptedException {
+        if (exchange.path().contains("task")) {
+            taskReads.incrementAndGet();
+        }
         if (exchange.path().endsWith("/project-previews")) {
             PreviewRequest sent = decode(JsonObject.parse(exchange.body(10_000)).text("Payload"));
             if (!sent.data()) {
@@ -190,7 +204,9 @@ class PreviewCommandsTest {
                         stored.state(),
                         stored.times(),
                         stored.failure(),
-                        request.data() ? seeds : List.of(),
+                        request.data()
+                                ? seeds.stream().map(each -> seedOf(request, each)).toList()
+                                : List.of(),
                         stored.notes(),
                         stored.holdings());
         return """
@@ -201,6 +217,27 @@ class PreviewCommandsTest {
                         Base64.getEncoder()
                                 .encodeToString(
                                         RecordCodec.of(ProjectPreview.class).encode(shown)));
+    }
+
+    private static Seed seedOf(PreviewRequest preview, Seed seed) {
+        return new Seed(
+                preview.stack() + "_" + seed.volume(),
+                seed.source(),
+                seed.snapshot(),
+                seed.takenAt(),
+                seed.reason(),
+                "",
+                List.of(),
+                seed.restored());
+    }
+
+    private void assertPublishedForm(String command) {
+        belt(0, command + " -o json");
+        assertThat(OutputSchemaTest.schemaOf(run.out))
+                .isEqualTo(
+                        OutputSchemaTest.schemaOf(
+                                Objects.requireNonNull(
+                                        OutputSchemaTest.OF_PREVIEWS.get("belt " + command))));
     }
 
     private ServiceSpec spec(String service) {
@@ -232,6 +269,7 @@ class PreviewCommandsTest {
         anEmptyPreviewNeedsItsOwnSecrets();
         aPreviewWithDataHasALogin();
         anEnvironmentGetsTheDataOfAnother();
+        aNewBindIsNotTakenOverFromAPreview();
         awaitNoPreview();
         assertThat(production()).isEqualTo(before);
     }
@@ -268,10 +306,13 @@ class PreviewCommandsTest {
                 .containsExactly("SITE=shop-fix-cart.preview.shop.test", "TOKEN=own");
         assertThat(belt(0, "stack ls"))
                 .containsPattern("shop-fix-cart\t3\twithout data, expires in 1h59m");
+        assertPublishedForm("stack ls");
         belt(6, "compose up --preview=fix-cart --data-from shop");
 
         write("second");
         belt(0, "compose -p shop-fix-cart up -d");
+        assertThat(spec("shop-fix-cart_db").container().args())
+                .containsExactly("--database=shop-fix-cart");
         assertThat(spec("shop-fix-cart_web").container().args()).containsExactly("second");
         assertThat(spec("shop-fix-cart_web").routes())
                 .extracting(Route::host)
@@ -290,6 +331,7 @@ class PreviewCommandsTest {
                 .isEqualTo(PosixFilePermissions.fromString("rw-------"));
         assertThat(printed + belt(0, "history -o json"))
                 .contains("shop_rows is 2h")
+                .doesNotContain("mounts the copy")
                 .doesNotContain(Files.readString(file).strip().substring("preview:".length()));
         assertThat(nodes.tasks().running())
                 .filteredOn(FakeTask.ofService("shop-copy_web"))
@@ -306,6 +348,25 @@ class PreviewCommandsTest {
         assertThat(spec("shop-copy_web").labels())
                 .containsEntry("belt.route.1.basic_auth", "shop-copy_preview-login.v2");
         belt(0, "stack rm shop-copy");
+    }
+
+    private void aNewBindIsNotTakenOverFromAPreview() throws IOException {
+        Files.createDirectory(folder.resolve("exports"));
+        write(
+                "second",
+                file ->
+                        file.replace(
+                                "./uploads:/uploads",
+                                "./uploads:/uploads\", \"./exports:/exports"));
+        belt(0, "compose up --preview=binds --data-from shop");
+        assertThat(new ServiceVolumes(spec("shop-binds_web")).named())
+                .hasSize(2)
+                .allMatch(name -> name.startsWith("shop-binds_bind-"));
+        belt(0, "compose -p shop-binds down web");
+        assertThat(belt(0, "compose up --dry-run"))
+                .contains("shop_bind-")
+                .doesNotContain("shop-binds");
+        belt(0, "compose -p shop-binds down");
     }
 
     private void anEnvironmentGetsTheDataOfAnother() throws IOException {
@@ -362,6 +423,10 @@ class PreviewCommandsTest {
                 .as("an unchanged database keeps running")
                 .doesNotContainPattern("~ service \\S+_db");
 
+        write("second", file -> file.replace("rows: {", "rows: {name: other, "));
+        assertThat(belt(6, "compose up --rehearse -y --accept-risk data-loss"))
+                .contains("did not mount the copy of shop_rows");
+
         write("bad");
         assertThat(belt(1, "compose up --rehearse"))
                 .contains("job migrate\tfailed", "migrate | world", "stack.rehearsal-failed");
@@ -383,6 +448,37 @@ class PreviewCommandsTest {
         run = owner;
         awaitNoPreview();
         assertThat(production()).isEqualTo(before);
+    }
+
+    @Test
+    @Tag("full")
+    void aRehearsalNeedsAllDataAndWaitsForAnUndeclaredJob() throws Exception {
+        UnaryOperator<String> extended =
+                file ->
+                        file.replace(
+                                        "  db: {",
+                                        "  fill: {image: belt.internal/app:1, command: [FILL], volumes: [\"cache:/cache\"], deploy: {update_config: {monitor: 1ms}}}\n  db: {")
+                                .replace(
+                                        "\nvolumes:",
+                                        "\nvolumes:\n  cache: {x-belt: {claim: false}}");
+        nodes.tasks().exit(task -> task.spec().container().args().contains("quick"), 0);
+        write("first", file -> extended.apply(file).replace("FILL", "quick"));
+        belt(0, "compose up --wait");
+        assertThat(belt(6, "compose up --rehearse")).contains("lack the data of shop_cache");
+
+        run.env.put("BELT_ALLOW_EMPTY", "shop_cache");
+        assertPublishedForm("compose up --rehearse");
+        write("first", file -> extended.apply(file).replace("FILL", "endless"));
+        CompletableFuture<Integer> exit =
+                CompletableFuture.supplyAsync(() -> run.run("compose", "up", "--rehearse"));
+        Predicate<FakeTask> endless = task -> task.spec().container().args().contains("endless");
+        Await.until(
+                "the job runs",
+                () -> exit.isDone() || nodes.tasks().running().stream().anyMatch(endless));
+        taskReads.set(0);
+        Await.until("the command keeps polling", () -> exit.isDone() || taskReads.get() > 12);
+        nodes.tasks().running().stream().filter(endless).forEach(task -> task.exit(1));
+        assertThat(exit.get()).as(run.err).isEqualTo(1);
     }
 
     private void interruptAMigration() throws Exception {

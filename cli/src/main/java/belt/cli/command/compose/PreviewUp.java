@@ -15,6 +15,7 @@ import belt.operations.applications.stack.StackNames;
 import belt.operations.workspace.plan.Phrase;
 import belt.operations.workspace.plan.PlannedChange;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -27,14 +28,21 @@ record PreviewUp(
         String stack = options.stack(call, project);
         Optional<ProjectPreview> existing =
                 call.apis().manager().client().projectPreviews().find(stack);
-        if (existing.isPresent() && !existing.get().isEnding()) {
+        if (existing.filter(ProjectPreview::isEnding).isPresent()) {
+            throw new BeltException.Conflict(
+                            ClientProblem.EXISTS,
+                            "an earlier preview " + stack + " is still being removed")
+                    .withRemedy("belt op attach " + existing.get().operation());
+        }
+        if (existing.isPresent()) {
+
             return update(
                     existing.get(), options.extension(call, existing.get(), name), deployment);
         }
         var applications = new ApplicationsWiring(call.invocation());
         PreviewRequest request =
                 options.request(call, stack, name, applications.convergence().limit());
-        if (existing.isEmpty() && StackNames.all(call.apis().recentManager()).containsKey(stack)) {
+        if (StackNames.all(call.apis().recentManager()).containsKey(stack)) {
             throw new BeltException.Conflict(
                             ClientProblem.EXISTS,
                             "project " + stack + " exists, and is not a preview")
@@ -53,7 +61,9 @@ record PreviewUp(
                                                     RehearsalReport.describe(
                                                             seed, ready.times().opened())));
                     ready.notes().forEach(call.out()::warn);
-                    return deployment.run();
+                    int exit = deploy(stack, deployment);
+                    warnOfLackingData(ready);
+                    return exit;
                 });
     }
 
@@ -75,7 +85,31 @@ record PreviewUp(
                     .extend(existing.request(), lifetime);
             awaitReady(existing.request());
         }
-        return deployment.run();
+        return deploy(existing.stack(), deployment);
+    }
+
+    /// Without a project name, the command that a failure recommends would act on the real project.
+    private static int deploy(String stack, Execution.Work deployment) throws InterruptedException {
+        try {
+            return deployment.run();
+        } catch (BeltException e) {
+            e.remedy()
+                    .filter(command -> !command.contains(" -p "))
+                    .map(command -> command.replaceFirst("^belt compose \\w+", "$0 -p " + stack))
+                    .ifPresent(e::withRemedy);
+            throw e;
+        }
+    }
+
+    private void warnOfLackingData(ProjectPreview ready) throws InterruptedException {
+        List<String> unmounted =
+                new PreviewData(ready).unmounted(call.apis().recentManager().services().list());
+        if (!unmounted.isEmpty()) {
+            call.out()
+                    .warn(
+                            "no service of the preview mounts the copy of "
+                                    + String.join(", ", unmounted));
+        }
     }
 
     private ProjectPreview awaitReady(PreviewRequest request) throws InterruptedException {

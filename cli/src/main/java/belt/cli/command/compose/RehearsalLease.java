@@ -4,6 +4,7 @@ import belt.core.BeltException;
 import belt.core.Durations;
 import belt.model.state.PreviewRequest;
 import belt.operations.access.api.Apis;
+import belt.operations.applications.deploy.PreviewOperations;
 import belt.operations.workspace.invocation.Reporter;
 import java.time.Duration;
 import java.util.concurrent.Executors;
@@ -22,10 +23,17 @@ final class RehearsalLease implements AutoCloseable {
             Executors.newSingleThreadScheduledExecutor(
                     Thread.ofVirtual().name("rehearsal-lease").factory());
 
+    private boolean opened;
+
     RehearsalLease(Apis apis, Reporter out, PreviewRequest request) {
         this.apis = apis;
         this.out = out;
         this.request = request;
+    }
+
+    void open(PreviewOperations previews) throws InterruptedException {
+        previews.open(request);
+        opened = true;
         long seconds = RENEWAL_INTERVAL.toSeconds();
         var _ = timer.scheduleWithFixedDelay(this::renew, seconds, seconds, TimeUnit.SECONDS);
     }
@@ -40,7 +48,7 @@ final class RehearsalLease implements AutoCloseable {
         }
     }
 
-    /// Has the leader remove the rehearsal, also after Ctrl-C, but does not wait for that.
+    /// Has the leader remove the rehearsal, but does not wait for that. An opening that was interrupted may have taken effect, too.
     @Override
     public void close() {
         timer.shutdownNow();
@@ -49,9 +57,11 @@ final class RehearsalLease implements AutoCloseable {
             apis.changeThroughElections(
                     "the removal of " + request.stack() + " has begun",
                     manager -> manager.projectPreviews().remove(request));
-            out.say("the cluster is removing " + request.stack());
+            if (opened) {
+                out.say("the cluster is removing " + request.stack());
+            }
         } catch (BeltException.NotFound _) {
-            // It was never opened.
+            // The managers are too old for previews.
         } catch (BeltException | InterruptedException e) {
             out.warn(
                     "cannot remove %s, which expires within %s: %s"

@@ -28,6 +28,7 @@ import belt.operations.applications.stack.LiveStack;
 import belt.operations.applications.stack.PreviewNames;
 import belt.operations.applications.stack.StackSpec;
 import belt.operations.applications.stack.plan.StackPlan;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -110,14 +111,19 @@ final class RehearsalRun {
     private void rehearse(UpPlan first) throws InterruptedException {
         boolean passed = false;
         try (var _ = call.interrupts().remoteCommand();
-                var _ = new RehearsalLease(call.apis(), call.out(), request)) {
+                var lease = new RehearsalLease(call.apis(), call.out(), request)) {
             // The leader restores the data and starts the current release during the build.
-            applications.previewOperations().open(request);
+            lease.open(applications.previewOperations());
             if (!first.plan().builds().isEmpty()) {
                 judge("build", () -> first.build(call));
             }
-            awaitCurrentRelease();
+            var data = new PreviewData(awaitCurrentRelease());
+            List<ServiceSummary> before = call.apis().recentManager().services().list();
+            requireData(data.empty(before), "it would lack the data of ");
             judge("new release", this::deploy);
+            var abandoned = new ArrayList<>(data.unmounted(services()));
+            abandoned.removeAll(data.unmounted(before));
+            requireData(abandoned, "its services did not mount the copy of ");
             if (!options.test(call).isEmpty()) {
                 judge("test", this::test);
             }
@@ -131,30 +137,28 @@ final class RehearsalRun {
         call.out().say("the release has passed on the data of " + request.source());
     }
 
-    private void awaitCurrentRelease() throws InterruptedException {
+    private ProjectPreview awaitCurrentRelease() throws InterruptedException {
         ProjectPreview ready;
         try (Progress progress = call.progress("rehearsal")) {
             ready = applications.previewOperations().awaitReady(request, progress);
         }
         ready.notes().forEach(call.out()::detail);
         report.addPreparation(ready);
-        requireData(ready);
+        return ready;
     }
 
-    /// A migration would pass on a database that is empty because it has no backup.
-    private void requireData(ProjectPreview ready) {
+    /// A migration would pass on an empty database.
+    private void requireData(List<String> lacking, String reason) {
         List<String> missing =
-                ready.seeds().stream()
-                        .filter(ProjectPreview.Seed::isEmpty)
-                        .map(ProjectPreview.Seed::source)
+                lacking.stream()
                         .filter(volume -> !options.allowedEmpty(call).contains(volume))
                         .toList();
         if (!missing.isEmpty()) {
             throw noVerdict(
-                            "it would lack the data of " + String.join(", ", missing),
+                            reason + String.join(", ", missing),
                             "if the release does not depend on this data, pass --allow-empty "
                                     + String.join(",", missing))
-                    .withRemedy("belt help backups");
+                    .withRemedy("belt help previews");
         }
     }
 
@@ -200,7 +204,8 @@ final class RehearsalRun {
 
     private void deploy() throws InterruptedException {
         UpPlan release = planner.plan();
-        DeployRun deployment = release.deployment(call, DeploymentWait.Until.HEALTHY);
+        DeployRun deployment =
+                release.deployment(call, DeploymentWait.Until.HEALTHY).keepingFirewalls();
         changed = StackPlan.deployed(release.plan().steps());
         try {
             deployment.run(() -> {
@@ -214,6 +219,7 @@ final class RehearsalRun {
                                 .map(ServiceSpec::name)
                                 .toList();
                 applications.convergence().await(unchecked, Progress.NONE, false);
+                awaitUndeclaredJobs();
                 return Exit.DONE;
             });
         } catch (BeltException.OperationFailed | BeltException.StillRunning e) {
@@ -221,6 +227,18 @@ final class RehearsalRun {
             throw e;
         }
         addJobs();
+    }
+
+    /// A migration that nothing depends on is no job, and counts as healthy while it runs. It is known by having completed in the source.
+    private void awaitUndeclaredJobs() throws InterruptedException {
+        List<String> completed = applications.project(request.source()).completed();
+        DeployedProject rehearsal = project.deployed(call);
+        rehearsal.awaitCompletion(
+                services().stream()
+                        .filter(each -> !each.isJob() && changed.contains(each.name()))
+                        .filter(each -> completed.contains(rehearsal.key(each)))
+                        .map(ServiceSummary::name)
+                        .toList());
     }
 
     private void addJobs() throws InterruptedException {
@@ -263,10 +281,7 @@ final class RehearsalRun {
                         call.out(),
                         call.interrupts(),
                         call.connections());
-        int code;
-        try (var _ = call.interrupts().remoteCommand()) {
-            code = TaskConsole.exec(logged, task, command, /* terminal= */ false);
-        }
+        int code = TaskConsole.exec(logged, task, command, /* terminal= */ false);
         if (code != 0) {
             throw new BeltException.OperationFailed(
                     ServiceProblem.DOES_NOT_RUN, "the test command exited with " + code);

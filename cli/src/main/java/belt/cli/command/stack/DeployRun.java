@@ -50,6 +50,7 @@ public final class DeployRun {
     private DeploymentWait.Until until = DeploymentWait.Until.ACCEPTED;
     private List<Expectation> verification = List.of();
     private @Nullable Submission submission;
+    private boolean changesFirewalls = true;
     private boolean openedPorts;
     private Runnable requireOpenPorts = () -> {};
 
@@ -71,6 +72,12 @@ public final class DeployRun {
                         ? plan
                         : SnapshotPlanner.addTo(plan, call.apis().recentManager()),
                 application.logins());
+    }
+
+    /// Otherwise a deployment also closes the ports that other projects no longer publish.
+    public DeployRun keepingFirewalls() {
+        changesFirewalls = false;
+        return this;
     }
 
     /// Makes the deployment's success depend on these services.
@@ -103,7 +110,8 @@ public final class DeployRun {
 
         DeploymentPorts ports =
                 applications.deploymentPorts(
-                        DeploymentPorts.Request.of(plan, stack.services().keySet(), accepted));
+                        DeploymentPorts.Request.of(plan, stack.services().keySet(), accepted),
+                        changesFirewalls);
         changes.addAll(plan.planned());
         changes.addAll(ports.plan());
         Execution execution =

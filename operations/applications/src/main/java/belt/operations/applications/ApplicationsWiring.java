@@ -127,10 +127,16 @@ public final class ApplicationsWiring {
 
     public DeploymentPorts deploymentPorts(DeploymentPorts.Request request)
             throws InterruptedException {
+        return deploymentPorts(request, /* mayChange= */ true);
+    }
+
+    /// @param mayChange false to leave the firewalls as they are, whatever the operator's role
+    public DeploymentPorts deploymentPorts(DeploymentPorts.Request request, boolean mayChange)
+            throws InterruptedException {
         return new DeploymentPorts(
                 new PortRules(new MachinesWiring(context).keptRules(), context.out()),
                 () -> PortRules.published(access.apis().recentManager().services().list()),
-                FolderRole.findRestricted(context.cluster()).isEmpty(),
+                mayChange && FolderRole.findRestricted(context.cluster()).isEmpty(),
                 request);
     }
 

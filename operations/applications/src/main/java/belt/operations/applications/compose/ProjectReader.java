@@ -1,22 +1,21 @@
 package belt.operations.applications.compose;
 
-import java.util.HashMap;
-import java.util.Locale;
-import org.jspecify.annotations.Nullable;
-import belt.operations.applications.stack.PreviewNames;
-import belt.model.state.PreviewRequest;
-
 import belt.core.BeltException;
 import belt.core.Nearest;
 import belt.core.yaml.YamlNode;
 import belt.model.Dialect;
+import belt.model.state.PreviewRequest;
+import belt.operations.applications.stack.PreviewNames;
 import belt.operations.workspace.invocation.Environment;
 import belt.operations.workspace.invocation.RequestProblem;
 import belt.operations.workspace.state.StateProblem;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// Reads a project as Docker Compose does. Not thread-safe.
 public final class ProjectReader {
@@ -31,10 +30,19 @@ public final class ProjectReader {
     private final @Nullable PreviewRequest preview;
 
     public ProjectReader(ComposeFiles files, Environment environment) {
-        this(files, environment, new ComposeReader(files.files(), files.envFiles(), environment.directory(), environment), null);
+        this(
+                files,
+                environment,
+                new ComposeReader(
+                        files.files(), files.envFiles(), environment.directory(), environment),
+                null);
     }
 
-    private ProjectReader(ComposeFiles files, Environment environment, ComposeReader reader, @Nullable PreviewRequest preview) {
+    private ProjectReader(
+            ComposeFiles files,
+            Environment environment,
+            ComposeReader reader,
+            @Nullable PreviewRequest preview) {
         this.files = files;
         this.environment = environment;
         this.reader = reader;
@@ -43,7 +51,8 @@ public final class ProjectReader {
 
     /// Reads the same files under the name of a preview.
     public ProjectReader forPreview(PreviewRequest request) {
-        return new ProjectReader(files, environment.with(NAME_VARIABLE, request.stack()), reader, request);
+        return new ProjectReader(
+                files, environment.with(NAME_VARIABLE, request.stack()), reader, request);
     }
 
     /// The project's name. Needs no other part of the files to be valid.
@@ -111,10 +120,18 @@ public final class ProjectReader {
     private Compose read(List<String> targets, boolean strict, StoredNames stored) {
         String name = name();
         var findings = Findings.of(stored);
+        // The source's data has its databases and files under the source's name.
+        String variableName = preview != null && preview.closed() ? preview.source() : name;
         Variables variables =
-                Variables.of(Dialect.COMPOSE, findings, environment.with(NAME_VARIABLE, name))
- .orElse(variable -> Optional.ofNullable(preview).filter(_ -> variable.equals(PREFIX_VARIABLE)).map(PreviewNames::hostPrefix))
- .withFiles(files.envFiles());
+                Variables.of(
+                                Dialect.COMPOSE,
+                                findings,
+                                environment.with(NAME_VARIABLE, variableName))
+                        .orElse(variable ->
+                                Optional.ofNullable(preview)
+                                        .filter(_ -> variable.equals(PREFIX_VARIABLE))
+                                        .map(PreviewNames::hostPrefix))
+                        .withFiles(files.envFiles());
         Compose compose =
                 reader.read(
                         new Project(Dialect.COMPOSE, files.directory(), variables, findings),
@@ -129,7 +146,8 @@ public final class ProjectReader {
     /// The files may refer to a built image as `PROJECT-SERVICE`.
     private static Compose withImageNamesOf(String project, Compose compose) {
         var builds = new HashMap<>(compose.builds());
-        builds.replaceAll((service, build) -> build.alsoNamed((project + "-" + service).toLowerCase(Locale.ROOT)));
+        builds.replaceAll((service, build) ->
+                build.alsoNamed((project + "-" + service).toLowerCase(Locale.ROOT)));
         return compose.withBuilds(builds);
     }
 

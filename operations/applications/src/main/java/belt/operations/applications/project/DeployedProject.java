@@ -19,6 +19,7 @@ import belt.core.StackLabel;
 import belt.model.ContainerReuse;
 import belt.model.ContainerSpec;
 import belt.model.NodeState;
+import belt.model.RestartCondition;
 import belt.model.ServiceName;
 import belt.model.ServiceSpec;
 import belt.model.TaskState;
@@ -368,6 +369,34 @@ public final class DeployedProject {
             }
         }
         return true;
+    }
+
+    /// The keys of the services whose containers have all exited by themselves, with code 0.
+    public List<String> completed() throws InterruptedException {
+        ClusterClient manager = manager();
+        return services(manager, List.of()).stream()
+                .filter(each -> each.running() == 0 && !each.spec().stopped())
+                .filter(each ->
+                        each.spec().task().restart().conditionOrDefault() != RestartCondition.ANY)
+                .filter(each ->
+                        tasks(manager, each)
+                                .map(TaskSummary::state)
+                                .distinct()
+                                .toList()
+                                .equals(List.of(TaskState.COMPLETE)))
+                .map(this::key)
+                .toList();
+    }
+
+    /// @throws BeltException.OperationFailed if a container has exited with an error
+    public void awaitCompletion(Collection<String> services) throws InterruptedException {
+        for (String service : services) {
+            polling.require(
+                    service + " has completed",
+                    CoreProblem.DEADLINE,
+                    () -> haveEnded(List.of(service)));
+        }
+        awaitHealthy(services);
     }
 
     /// Whether all tasks of these services have ended and are not replaced.

@@ -1,12 +1,11 @@
 package belt.operations.applications.stack.planner;
 
-import org.jspecify.annotations.Nullable;
-import belt.model.state.ProjectPreview;
-
 import belt.client.ClusterClient;
 import belt.client.ServiceSummary;
 import belt.core.BeltException;
+import belt.model.TypedResource;
 import belt.model.dns.DnsSettings;
+import belt.model.state.ProjectPreview;
 import belt.operations.applications.bind.AdoptedBinds;
 import belt.operations.applications.bind.BindState;
 import belt.operations.applications.relocation.PlannedNode;
@@ -40,6 +39,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /// Plans the deployment of a stack: its claims, the versions of its secrets and configs, its images, and the differences from the cluster.
 /// Changes nothing.
@@ -60,7 +60,7 @@ public final class StackPlanner {
     private final Images images;
     private final ProjectContext project;
     private final AdoptedBinds adopted;
- private final @Nullable PreviewStack preview;
+    private final @Nullable PreviewStack preview;
 
     public StackPlanner(Reporter out, Images images) {
         this(out, images, ProjectContext.NONE);
@@ -71,8 +71,12 @@ public final class StackPlanner {
     }
 
     private StackPlanner(
-            Reporter out, Images images, ProjectContext project, AdoptedBinds adopted, @Nullable PreviewStack preview) {
- this.preview = preview;
+            Reporter out,
+            Images images,
+            ProjectContext project,
+            AdoptedBinds adopted,
+            @Nullable PreviewStack preview) {
+        this.preview = preview;
         this.adopted = adopted;
         this.project = project;
         this.out = out;
@@ -100,12 +104,17 @@ public final class StackPlanner {
         StackBinds binds =
                 StackBinds.of(
                         PortExposure.resolve(stack, all, out),
-                        adopted.addTo(
-                                bindState(manager, stack, all),
-                                stack.name()),
+                        adopted.addTo(bindState(manager, stack, all), stack.name()),
                         out);
         StackSpec mounted = preview == null ? binds.stack() : preview.confine(binds.stack());
-        StackPlan plan = binds.addTo(planObjects(manager, AnonymousVolumes.assumeDeployed(mounted, all), all, options), manager);
+        StackPlan plan =
+                binds.addTo(
+                        planObjects(
+                                manager,
+                                AnonymousVolumes.assumeDeployed(mounted, all),
+                                all,
+                                options),
+                        manager);
         return preview == null ? plan : preview.addTo(plan);
     }
 
@@ -119,8 +128,13 @@ public final class StackPlanner {
         if (state.volumes().stream().allMatch(own)) {
             return state;
         }
-        List<ProjectPreview> previews = manager.projectPreviews().list();
-        return state.only(own.or(volume -> previews.stream().noneMatch(each -> volume.startsWith(each.stack() + "_"))));
+        // Includes the removed ones, because a rehearsal may have ended since the volumes were
+        // read.
+        List<TypedResource<ProjectPreview>> previews =
+                manager.resources().list(ProjectPreview.KIND);
+        return state.only(
+                own.or(volume ->
+                        previews.stream().noneMatch(each -> volume.startsWith(each.name() + "_"))));
     }
 
     private StackPlan planObjects(
