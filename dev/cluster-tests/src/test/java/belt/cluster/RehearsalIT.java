@@ -175,7 +175,7 @@ step("a good release passes in time", this::measure),
 
     private void expire(SoftAssertions softly) throws InterruptedException {
         softly.assertThat(sh.ok("remains shop-copy")).contains("shop-copy_data", "shop-copy_web");
-        sh.ok(UP + " --preview=copy --data-from shop --expires 40s");
+        sh.ok(UP + " --preview=copy --data-from shop --expires 40s --no-deps db");
         sh.await("remains shop-copy", "found:");
         sh.await("visit shop-copy.preview.www.shop.test/", ".*404");
         Operator.eventually("no DNS record", () -> !hasRecord("shop-copy.preview.www.shop.test"));
