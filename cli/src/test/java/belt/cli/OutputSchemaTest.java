@@ -48,11 +48,11 @@ class OutputSchemaTest {
             Map.of(
                     "belt stack ls",
                     """
-                    [{"kind":"stack","name":"","services":0,"preview":{"source":"","data":true,"state":"","expires":""}}]
+                    [{"apiVersion":"","kind":"stack","name":"","services":0,"preview":{"source":"","data":true,"state":"","expires":""}}]
                     """,
                     "belt compose up --rehearse",
                     """
-                    [{"kind":"step","name":"","result":"","milliseconds":0,"detail":""}]
+                    [{"apiVersion":"","kind":"step","name":"","result":"","milliseconds":0,"detail":""}]
                     """);
 
     static Map<String, Object> schemaOf(String json) {

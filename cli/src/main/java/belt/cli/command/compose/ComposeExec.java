@@ -52,11 +52,11 @@ final class ComposeExec implements Command {
 
     @Override
     public int run(Call call) throws InterruptedException {
-
+        ProjectCluster.requireUnambiguous(call, () -> project.directory(call));
         String key = call.argument(0);
         Read tasks = Read.tasksOfService(ServiceName.of(project.name(call), key));
         try (var _ = call.apis().readAhead(List.of(Read.SERVICES, tasks, Read.NODES))) {
-            project.requireUnambiguousCluster(call);
+            project.requireSelectedEnvironment(call);
             return exec(call, key);
         }
     }

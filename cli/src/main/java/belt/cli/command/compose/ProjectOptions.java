@@ -173,12 +173,15 @@ public final class ProjectOptions {
         ProjectCluster.requireUnambiguous(call, () -> directory(call));
         // Deployments and stored secrets check the label in the state that they plan with.
         if (call.spec().name().startsWith("compose ") && !ProjectSelection.deploys(call.spec())) {
-            String project = name(call);
-            EnvironmentLabel.requireSelected(
-                    call.apis().recentManager().services().list(),
-                    project,
-                    call.io().environment().environmentName());
+            requireSelectedEnvironment(call);
         }
+    }
+
+    void requireSelectedEnvironment(Call call) throws InterruptedException {
+        EnvironmentLabel.requireSelected(
+                call.apis().recentManager().services().list(),
+                name(call),
+                call.io().environment().environmentName());
     }
 
     DeployedProject deployed(Call call) {
