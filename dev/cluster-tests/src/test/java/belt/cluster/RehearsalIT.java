@@ -123,7 +123,7 @@ step("a good release passes in time", this::measure),
     }
 
     private void previewWithoutData(SoftAssertions softly) {
-        sh.ok(BAD_RELEASE + UP + " --preview=empty");
+        sh.ok(BAD_RELEASE + "DB_PASSWORD=own " + UP + " --preview=empty");
         softly.assertThat(sh.ok("visit shop-empty.preview.www.shop.test/order/eve")).isEqualTo("1 200");
         softly.assertThat(sh.ok("visit www.shop.test/")).isEqualTo(ORDERS + " 200");
         sh.ok("belt compose -p shop-empty down -y --accept-risk data-loss");
@@ -175,7 +175,7 @@ step("a good release passes in time", this::measure),
 
     private void expire(SoftAssertions softly) throws InterruptedException {
         softly.assertThat(sh.ok("remains shop-copy")).contains("shop-copy_data", "shop-copy_web");
-        sh.ok(UP + " --preview=copy --data-from shop --expires 40s");
+        sh.ok(UP + " --preview=copy --data-from shop --expires 40s --no-deps db");
         sh.await("remains shop-copy", "found:");
         sh.await("visit shop-copy.preview.www.shop.test/", ".*404");
         Operator.eventually("no DNS record", () -> !hasRecord("shop-copy.preview.www.shop.test"));
