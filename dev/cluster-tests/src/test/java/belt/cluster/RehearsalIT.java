@@ -1,6 +1,5 @@
 package belt.cluster;
 
-import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import belt.cluster.SiteVisitor.Visit;
@@ -61,7 +60,13 @@ class RehearsalIT extends SharedCluster {
     List<String> programs() {
         return Stream.concat(
                         NetworkBed.PROGRAMS.stream(),
-                        Stream.of("named", "haproxy", "restic", "pg_ctlcluster", "jq", "django-admin"))
+                        Stream.of(
+                                "named",
+                                "haproxy",
+                                "restic",
+                                "pg_ctlcluster",
+                                "jq",
+                                "django-admin"))
                 .toList();
     }
 
@@ -104,7 +109,7 @@ class RehearsalIT extends SharedCluster {
                 step("a preview with data is closed", this::previewWithData),
                 step("an expired preview leaves nothing", this::expire),
                 step("a failing test command fails the rehearsal", this::failTest),
-step("a good release passes in time", this::measure),
+                step("a good release passes in time", this::measure),
                 step("the bad release is undone with its data", this::deployAnyway));
     }
 
@@ -124,7 +129,8 @@ step("a good release passes in time", this::measure),
 
     private void previewWithoutData(SoftAssertions softly) {
         sh.ok(BAD_RELEASE + "DB_PASSWORD=own " + UP + " --preview=empty");
-        softly.assertThat(sh.ok("visit shop-empty.preview.www.shop.test/order/eve")).isEqualTo("1 200");
+        softly.assertThat(sh.ok("visit shop-empty.preview.www.shop.test/order/eve"))
+                .isEqualTo("1 200");
         softly.assertThat(sh.ok("visit www.shop.test/")).isEqualTo(ORDERS + " 200");
         sh.ok("belt compose -p shop-empty down -y --accept-risk data-loss");
         softly.assertThat(sh.ok("belt stack ls -q")).isEqualTo("shop");
@@ -139,7 +145,10 @@ step("a good release passes in time", this::measure),
         try (var timer = Executors.newSingleThreadScheduledExecutor()) {
             var _ =
                     timer.scheduleWithFixedDelay(
-                            () -> visits.add(SiteVisitor.get(node, "/")), 0, 200, TimeUnit.MILLISECONDS);
+                            () -> visits.add(SiteVisitor.get(node, "/")),
+                            0,
+                            200,
+                            TimeUnit.MILLISECONDS);
             result = sh.run(BAD_RELEASE + "BELT_CREDENTIAL=$(<credential) " + REHEARSE);
         }
         System.out.println(result.out() + result.err());
@@ -153,7 +162,10 @@ step("a good release passes in time", this::measure),
     private void previewWithData(SoftAssertions softly) throws InterruptedException {
         String host = "shop-copy.preview.www.shop.test";
         String visit = "visit " + host + "/%s -u preview:a-long-example";
-        sh.ok("checkout; BELT_PREVIEW_PASSWORD=a-long-example " + UP + " --preview=copy --data-from shop");
+        sh.ok(
+                "checkout; BELT_PREVIEW_PASSWORD=a-long-example "
+                        + UP
+                        + " --preview=copy --data-from shop");
         softly.assertThat(sh.ok("visit " + host + "/")).endsWith(" 401");
         softly.assertThat(sh.ok(visit.formatted("order/eve"))).endsWith(" 200");
         softly.assertThat(sh.ok(visit.formatted(""))).isEqualTo(ORDERS + " eve 200");
@@ -183,21 +195,26 @@ step("a good release passes in time", this::measure),
     }
 
     private void failTest(SoftAssertions softly) {
-        softly.assertThat(sh.fails(1, REHEARSE + " --test 'web sh -c \"echo checked; exit 3\"'")).contains("checked", "exited with 3");
+        softly.assertThat(sh.fails(1, REHEARSE + " --test 'web sh -c \"echo checked; exit 3\"'"))
+                .contains("checked", "exited with 3");
     }
 
     private void measure(SoftAssertions softly) throws InterruptedException {
         sh.await("remains shop-rehearsal", "found:");
-double rehearsal = seconds("checkout note; " + REHEARSE + " --test 'web sh -c \"wget -qO- 127.0.0.1:8000 | grep bob\"'");
+        double rehearsal =
+                seconds(
+                        "checkout note; "
+                                + REHEARSE
+                                + " --test 'web sh -c \"wget -qO- 127.0.0.1:8000 | grep bob\"'");
         sh.await("remains shop-rehearsal", "found:");
-        double restore = seconds("belt volume restore -y --accept-risk data-loss --timeout 10m shop_data");
+        double restore =
+                seconds("belt volume restore -y --accept-risk data-loss --timeout 10m shop_data");
         double deployment = seconds("checkout note; " + UP);
         double ratio = rehearsal / (restore + deployment);
         System.out.printf(
                 "%d MB: rehearsal %.1f s, restore %.1f s, deployment %.1f s, ratio %.2f%n",
                 MEGABYTES, rehearsal, restore, deployment, ratio);
         softly.assertThat(ratio).isLessThanOrEqualTo(1.5);
-        
     }
 
     private void deployAnyway(SoftAssertions softly) throws InterruptedException {
@@ -207,8 +224,10 @@ double rehearsal = seconds("checkout note; " + REHEARSE + " --test 'web sh -c \"
         softly.assertThat(failure).contains("--with-data");
         softly.assertThat(sh.ok("visit www.shop.test/")).endsWith(" 500");
         sh.ok("belt compose rollback -y --with-data --accept-risk data-loss --timeout 10m");
-        softly.assertThat(sh.ok("visit www.shop.test/")).isEqualTo(ORDERS + " not-in-the-backup 200");
-        softly.assertThat(sh.ok("sql 'SELECT count(*) FROM shop_invoice'")).isEqualTo(Integer.toString(MEGABYTES));
+        softly.assertThat(sh.ok("visit www.shop.test/"))
+                .isEqualTo(ORDERS + " not-in-the-backup 200");
+        softly.assertThat(sh.ok("sql 'SELECT count(*) FROM shop_invoice'"))
+                .isEqualTo(Integer.toString(MEGABYTES));
     }
 
     private double seconds(String script) {
@@ -220,7 +239,10 @@ double rehearsal = seconds("checkout note; " + REHEARSE + " --test 'web sh -c \"
     private static boolean hasRecord(String host) {
         try {
             return !new SimpleResolver(InetAddress.ofLiteral(Hosting.ADDRESS))
-                    .send(Message.newQuery(Record.newRecord(Name.fromString(host + "."), Type.A, DClass.IN)))
+                    .send(
+                            Message.newQuery(
+                                    Record.newRecord(
+                                            Name.fromString(host + "."), Type.A, DClass.IN)))
                     .getSection(Section.ANSWER)
                     .isEmpty();
         } catch (IOException e) {

@@ -71,6 +71,7 @@ public final class Hosting {
                 S3_PORT,
                 directory.resolve("s3.log"),
                 List.of(
+                        "nice", // after a race at its start, it can spin for as long as it runs
                         "unshare",
                         "--mount",
                         "sh",
