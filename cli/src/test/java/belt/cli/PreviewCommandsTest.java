@@ -86,7 +86,7 @@ class PreviewCommandsTest {
     private final Map<String, PreviewRequest> withData = new ConcurrentHashMap<>();
 
     private final List<Seed> seeds = new CopyOnWriteArrayList<>();
-    private final AtomicInteger taskReads = new AtomicInteger();
+    private final AtomicInteger serviceReads = new AtomicInteger();
 
     @BeforeEach
     void begin() throws IOException {
@@ -153,8 +153,8 @@ class PreviewCommandsTest {
     }
 
     private boolean answer(Exchange exchange) throws IOException, InterruptedException {
-        if (exchange.path().contains("task")) {
-            taskReads.incrementAndGet();
+        if (exchange.path().contains("services")) {
+            serviceReads.incrementAndGet();
         }
         if (exchange.path().endsWith("/project-previews")) {
             PreviewRequest sent = decode(JsonObject.parse(exchange.body(10_000)).text("Payload"));
@@ -263,6 +263,7 @@ class PreviewCommandsTest {
     }
 
     @Test
+    @Tag("full")
     void aPreviewRunsBesideItsProject() throws IOException {
         List<Object> before = production();
         badRequestsChangeNothing();
@@ -351,7 +352,8 @@ class PreviewCommandsTest {
     }
 
     private void aNewBindIsNotTakenOverFromAPreview() throws IOException {
-        Files.createDirectory(folder.resolve("exports"));
+        // The fake nodes have no engine to delete an image from, so it must equal one of shop.
+        Files.writeString(Files.createDirectory(folder.resolve("exports")).resolve("logo"), "logo");
         write(
                 "second",
                 file ->
@@ -475,8 +477,8 @@ class PreviewCommandsTest {
         Await.until(
                 "the job runs",
                 () -> exit.isDone() || nodes.tasks().running().stream().anyMatch(endless));
-        taskReads.set(0);
-        Await.until("the command keeps polling", () -> exit.isDone() || taskReads.get() > 12);
+        serviceReads.set(0);
+        Await.until("the command keeps polling", () -> exit.isDone() || serviceReads.get() > 15);
         nodes.tasks().running().stream().filter(endless).forEach(task -> task.exit(1));
         assertThat(exit.get()).as(run.err).isEqualTo(1);
     }
