@@ -1,5 +1,8 @@
 package belt.operations.diagnosis.support;
 
+import java.util.stream.IntStream;
+import java.util.Iterator;
+
 import belt.client.ClusterClient;
 import belt.client.HistoryEntry;
 import belt.client.ServiceSummary;
@@ -71,17 +74,20 @@ public final class SupportBundle {
     }
 
     private void add(String name, String text) {
-        byte[] redacted = Redaction.text(text).getBytes(StandardCharsets.UTF_8);
-        synchronized (this) {
-            try {
-                ZipOutputStream open = Objects.requireNonNull(zip);
-                open.putNextEntry(new ZipEntry(name));
-                open.write(redacted);
-                open.closeEntry();
-                names.add(name);
-            } catch (IOException e) {
-                failure = e;
-            }
+        add(name, Stream.of(text));
+    }
+
+    private synchronized void add(String name, Stream<String> pieces) {
+        try {
+            ZipOutputStream open = Objects.requireNonNull(zip);
+            open.putNextEntry(new ZipEntry(name));
+            for (Iterator<String> rest = pieces.iterator(); rest.hasNext(); ) {
+open.write(Redaction.text(rest.next()).getBytes(StandardCharsets.UTF_8));
+}
+            open.closeEntry();
+            names.add(name);
+        } catch (IOException e) {
+            failure = e;
         }
     }
 
@@ -143,16 +149,9 @@ public final class SupportBundle {
                                 .flatMap(kind -> client.resources().list(kind).stream())
                                 .map(each -> each.name() + ": " + each.value())
                                 .toList());
-        document(
-                "nodes.json",
-                () -> client.documents().nodes().stream().map(JsonObject::members).toList());
-        document(
-                "services.json",
-                () ->
-                        client.services().list().stream()
-                                .map(each -> each.document().members())
-                                .toList());
-        document("tasks.json", () -> tasks(client).stream().map(JsonObject::members).toList());
+        list("nodes.json", () -> client.documents().nodes());
+        list("services.json", () -> client.services().list().stream().map(ServiceSummary::document).toList());
+        list("tasks.json", () -> tasks(client));
         document(
                 "networks.json",
                 () ->
@@ -239,7 +238,22 @@ public final class SupportBundle {
         text(name, () -> Json.pretty(Redaction.document(read.get())) + "\n");
     }
 
+    /// Writes one element at a time, because the text of thousands does not fit in memory.
+    private void list(String name, Supplier<List<JsonObject>> read) {
+        pieces(name, () -> {
+            List<JsonObject> all = read.get();
+            Stream<String> elements =
+                    IntStream.range(0, all.size())
+                            .mapToObj(i -> (i == 0 ? "" : ",\n") + Json.pretty(Redaction.document(all.get(i).members())));
+            return Stream.concat(Stream.concat(Stream.of("[\n"), elements), Stream.of("\n]\n"));
+        });
+    }
+
     private void text(String name, Supplier<String> read) {
+        pieces(name, () -> Stream.of(read.get()));
+    }
+
+    private void pieces(String name, Supplier<Stream<String>> read) {
         try {
             add(name, read.get());
         } catch (BeltException e) {
@@ -269,8 +283,8 @@ public final class SupportBundle {
                 if (failed != null) {
                     throw failed;
                 }
-            } catch (IOException | InterruptedException | RuntimeException e) {
-                Files.deleteIfExists(file);
+            } catch (IOException | InterruptedException | RuntimeException | OutOfMemoryError e) {
+Files.deleteIfExists(file);
                 throw e;
             }
         } catch (IOException e) {
