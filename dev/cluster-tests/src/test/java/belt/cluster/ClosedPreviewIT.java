@@ -97,9 +97,9 @@ class ClosedPreviewIT extends SharedCluster {
                 sh.ok("belt compose -p shop-copy exec -T web busybox grep CapBnd /proc/1/status");
         assertThat(Long.parseLong(status.replaceFirst("CapBnd:\\s*", ""), 16) & CAP_NET_RAW)
                 .isZero();
-        assertThat(
-                        sh.run("belt docker service update -d --publish-add 8080:80 shop-copy_web")
-                                .err())
+        String update = "belt docker service update -d shop-copy_web ";
+        assertThat(sh.run(update + "--publish-add 8080:80").code()).isNotZero();
+        assertThat(sh.run(update + "--mount-add type=bind,src=/srv,dst=/srv").err())
                 .contains("closed preview shop-copy");
 
         sh.ok("belt machine kill -y node2");

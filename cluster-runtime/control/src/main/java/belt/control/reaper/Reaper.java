@@ -40,6 +40,9 @@ public final class Reaper implements ControlLoop {
     /// Trimming reads all tasks of a service, so the more there are, the rarer it is.
     private static final Duration PAUSE_PER_TASK = Duration.ofNanos(10_000);
 
+    /// The failure of a task that ran this long begins a new crash loop.
+    private static final Duration STABLE_RUN = Duration.ofMinutes(10);
+
     private static final int MANY_SLOTS = 1_000;
     private static final int NUMBERS_PER_CHANGE = 1_000;
 
@@ -227,7 +230,7 @@ public final class Reaper implements ControlLoop {
             }
         }
         for (List<Task> history : histories.values()) {
-            trim(history, limit);
+            trim(history, limit, attempts == 0 && limit > 2);
             keepContainer(service, history);
         }
     }
@@ -276,13 +279,41 @@ public final class Reaper implements ControlLoop {
         }
     }
 
-    private void trim(List<Task> history, long limit) {
-        history.stream()
-                .filter(task -> task.number() != 0 && task.state().terminal())
-                .filter(task -> task.desired().after(TaskState.RUNNING))
-                .sorted(AGE)
-                .limit(Math.max(0, history.size() - limit))
+    /// @param keepFirstFailure whether one place in the history is reserved for the task that began a crash loop
+    private void trim(List<Task> history, long limit, boolean keepFirstFailure) {
+        long tooMany = history.size() - limit;
+        if (tooMany <= 0) {
+            return;
+        }
+        List<Task> ended =
+                history.stream()
+                        .filter(task -> task.number() != 0 && task.state().terminal())
+                        .filter(task -> task.desired().after(TaskState.RUNNING))
+                        .sorted(AGE)
+                        .toList();
+        Task first = keepFirstFailure ? findFirstFailure(ended) : null;
+        ended.stream()
+                .filter(task -> !task.equals(first))
+                .limit(tooMany)
                 .forEach(task -> deletable.add(task.number()));
+    }
+
+    /// The task that began the current series of restarts. Its log usually has the cause, and is deleted with the task.
+    private static @Nullable Task findFirstFailure(List<Task> oldestFirst) {
+        Task first = null;
+        for (Task task : oldestFirst.reversed()) {
+            if (task.state() == TaskState.REJECTED) {
+                continue; // it has no log
+            }
+            if (task.state() != TaskState.FAILED && task.state() != TaskState.COMPLETE) {
+                break;
+            }
+            first = task;
+            if (task.status().at().isAfter(task.meta().createdAt().plus(STABLE_RUN))) {
+                break;
+            }
+        }
+        return first;
     }
 
     @Override

@@ -9,6 +9,8 @@ import belt.control.loop.Outbox;
 import belt.control.ops.TaskCapacity;
 import belt.model.NodeId;
 import belt.model.ServiceId;
+import belt.model.Task;
+import belt.model.TaskId;
 import belt.model.TaskState;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
@@ -112,5 +114,32 @@ class ReaperTest {
 
         assertThat(cluster.tasks(web)).hasSize(4);
         assertThat(cluster.running(web)).hasSize(2);
+    }
+
+    @Test
+    void keepsTheTaskThatBeganTheLatestCrashLoop() {
+        cluster.join(Specs.node("node1"));
+        lead();
+        ServiceId web = cluster.create(Specs.replicated("web", 1));
+        cluster.settle();
+
+        TaskId first = crashRepeatedly(web);
+        assertThat(cluster.tasks(web))
+                .hasSizeLessThanOrEqualTo(5)
+                .extracting(Task::id)
+                .contains(first);
+
+        cluster.pass(Duration.ofMinutes(11));
+        TaskId second = crashRepeatedly(web);
+        assertThat(cluster.tasks(web)).extracting(Task::id).contains(second).doesNotContain(first);
+    }
+
+    private TaskId crashRepeatedly(ServiceId service) {
+        TaskId first = cluster.running(service).getFirst().id();
+        for (int i = 0; i < 10; i++) {
+            cluster.end(cluster.running(service).getFirst(), TaskState.FAILED);
+            cluster.pass(Duration.ofSeconds(30));
+        }
+        return first;
     }
 }
