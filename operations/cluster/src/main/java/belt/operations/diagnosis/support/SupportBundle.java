@@ -1,8 +1,5 @@
 package belt.operations.diagnosis.support;
 
-import java.util.stream.IntStream;
-import java.util.Iterator;
-
 import belt.client.ClusterClient;
 import belt.client.HistoryEntry;
 import belt.client.ServiceSummary;
@@ -28,6 +25,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -36,6 +34,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
@@ -82,8 +81,8 @@ public final class SupportBundle {
             ZipOutputStream open = Objects.requireNonNull(zip);
             open.putNextEntry(new ZipEntry(name));
             for (Iterator<String> rest = pieces.iterator(); rest.hasNext(); ) {
-open.write(Redaction.text(rest.next()).getBytes(StandardCharsets.UTF_8));
-}
+                open.write(Redaction.text(rest.next()).getBytes(StandardCharsets.UTF_8));
+            }
             open.closeEntry();
             names.add(name);
         } catch (IOException e) {
@@ -150,7 +149,9 @@ open.write(Redaction.text(rest.next()).getBytes(StandardCharsets.UTF_8));
                                 .map(each -> each.name() + ": " + each.value())
                                 .toList());
         list("nodes.json", () -> client.documents().nodes());
-        list("services.json", () -> client.services().list().stream().map(ServiceSummary::document).toList());
+        list(
+                "services.json",
+                () -> client.services().list().stream().map(ServiceSummary::document).toList());
         list("tasks.json", () -> tasks(client));
         document(
                 "networks.json",
@@ -240,13 +241,20 @@ open.write(Redaction.text(rest.next()).getBytes(StandardCharsets.UTF_8));
 
     /// Writes one element at a time, because the text of thousands does not fit in memory.
     private void list(String name, Supplier<List<JsonObject>> read) {
-        pieces(name, () -> {
-            List<JsonObject> all = read.get();
-            Stream<String> elements =
-                    IntStream.range(0, all.size())
-                            .mapToObj(i -> (i == 0 ? "" : ",\n") + Json.pretty(Redaction.document(all.get(i).members())));
-            return Stream.concat(Stream.concat(Stream.of("[\n"), elements), Stream.of("\n]\n"));
-        });
+        pieces(
+                name,
+                () -> {
+                    List<JsonObject> all = read.get();
+                    Stream<String> elements =
+                            IntStream.range(0, all.size())
+                                    .mapToObj(i ->
+                                            (i == 0 ? "" : ",\n")
+                                                    + Json.pretty(
+                                                            Redaction.document(
+                                                                    all.get(i).members())));
+                    return Stream.concat(
+                            Stream.concat(Stream.of("[\n"), elements), Stream.of("\n]\n"));
+                });
     }
 
     private void text(String name, Supplier<String> read) {
@@ -284,7 +292,7 @@ open.write(Redaction.text(rest.next()).getBytes(StandardCharsets.UTF_8));
                     throw failed;
                 }
             } catch (IOException | InterruptedException | RuntimeException | OutOfMemoryError e) {
-Files.deleteIfExists(file);
+                Files.deleteIfExists(file);
                 throw e;
             }
         } catch (IOException e) {
