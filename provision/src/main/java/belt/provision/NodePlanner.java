@@ -1,6 +1,7 @@
 package belt.provision;
 
 import belt.core.BeltException;
+import belt.core.NaturalOrder;
 import belt.core.Sha256;
 import belt.core.shell.ShellScript;
 import belt.net.ProxyVariables;
@@ -272,7 +273,9 @@ final class NodePlanner {
         String config = renderer.render(config());
         boolean edited = differs(NodePaths.CONFIG, config, 0644);
         // another configuration may be one that the installed version cannot read
-        boolean keeps = !edited && spec.software().bundles().keepsInstalled();
+        boolean keeps =
+                (!edited && spec.software().bundles().keepsInstalled())
+                        || (spec.software().bundles().keepsNewer() && isBelowInstalled(offered));
         boolean endsTrial = !keeps && facts.files().containsKey(NodePaths.ON_TRIAL);
         NodeBundle bundle = installedOr(offered, keeps);
         boolean installs = !bundle.sha256().equals(facts.beltd().bundles().get(bundle.version()));
@@ -326,6 +329,16 @@ final class NodePlanner {
             directory(NodePaths.NEEDRESTART_DIR, 0755);
             file(NodePaths.NEEDRESTART, renderer.render(new NodeFile.NeedrestartExemption()), 0644);
         }
+    }
+
+    private boolean isBelowInstalled(NodeBundle offered) {
+        return NaturalOrder.INSTANCE.compare(
+                        numbers(offered.version()), numbers(facts.beltd().current()))
+                < 0;
+    }
+
+    private static String numbers(String version) {
+        return version.replaceFirst("[^0-9.].*", "");
     }
 
     /// A worker that has upgraded itself may have the offered build under another name.

@@ -107,6 +107,11 @@ public record NodeSpec(
             return false;
         }
 
+        /// Whether a machine keeps a version that is above that of its bundle.
+        default boolean keepsNewer() {
+            return keepsInstalled();
+        }
+
         /// The same bundles, for work that is no upgrade.
         default BundleSource keepingInstalled() {
             return new BundleSource() {

@@ -239,6 +239,18 @@ class NodePlannerTest {
     }
 
     @Test
+    void aNewerVersionStaysAlsoIfTheConfigurationChanges() {
+        TestFacts facts = converged(new TestFacts());
+        facts.file(NodePaths.CONFIG, "name: other\n", 0644);
+        var older = new NodeBundle(Path.of("beltd.tar.gz"), "cd".repeat(32), "0.0.9", "x86_64");
+        bundles = BundleSource.of(older);
+        assertThat(summaries(plan(facts))).anyMatch(step -> step.contains("0.0.9"));
+
+        bundles = bundles.keepingInstalled();
+        assertThat(summaries(plan(facts))).noneMatch(step -> step.contains("0.0.9"));
+    }
+
+    @Test
     void refusesAMachineForWhichThereIsNoBundle() {
         bundles = BundleSource.of(new NodeBundle(Path.of("b"), "ab".repeat(32), "1.0", "aarch64"));
 

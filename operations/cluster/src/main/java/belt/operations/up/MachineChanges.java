@@ -91,7 +91,9 @@ record MachineChanges(
         List<String> started = skipped.without(names);
         if (!started.isEmpty()) {
             progress.expect(started.size());
-            skipped.accept(provisioning.provision(inventory.require(started)), "did not come back");
+            skipped.accept(
+                    provisioning.keepingVersions(true).provision(inventory.require(started)),
+                    "did not come back");
         }
     }
 

@@ -114,6 +114,7 @@ public final class UpWiring {
                         access::ssh,
                         () ->
                                 machines.provisioning(Progress.NONE)
+                                        .keepingNewerVersions()
                                         .withRunningMachines()
                                         .withHello(compose.runsHello()),
                         () -> membership.expiredNodes(Progress.ofNotes(context.out()::say)),
@@ -161,6 +162,7 @@ public final class UpWiring {
                         inventory,
                         access::ssh,
                         machines.provisioning(progress)
+                                .keepingNewerVersions()
                                 .withRunningServers()
                                 .withHello(compose.runsHello()),
                         skipped,

@@ -37,7 +37,10 @@ public final class NodeBundles implements NodeSpec.BundleSource {
     private final Optional<String> version;
     private final Map<String, Optional<NodeBundle>> known = new HashMap<>();
 
-    private NodeBundles(List<Path> folders, Optional<String> version) {
+    private final boolean keepsNewer;
+
+    private NodeBundles(List<Path> folders, Optional<String> version, boolean keepsNewer) {
+        this.keepsNewer = keepsNewer;
         this.folders = folders;
         this.version = version;
     }
@@ -58,7 +61,18 @@ public final class NodeBundles implements NodeSpec.BundleSource {
                         environment.home().resolve("cluster-runtime/daemon/target/bundle"),
                         environment.home().resolve("bundle"),
                         environment.xdg("XDG_DATA_HOME", ".local/share").resolve("bundle")),
-                version);
+                version,
+                false);
+    }
+
+    /// The same bundles, which replace a newer beltd only if their version was requested.
+    NodeBundles keepingNewer() {
+        return new NodeBundles(folders, version, version.isEmpty());
+    }
+
+    @Override
+    public boolean keepsNewer() {
+        return keepsNewer;
     }
 
     /// An environment in which nodes get this version of beltd.

@@ -55,7 +55,7 @@ public final class NodeProvisioning {
     private final ClusterSsh ssh;
     private final Apis apis;
     private final ServerCertificates certificates;
-    private final NodeBundles bundles;
+    private NodeBundles bundles;
     private final Supplier<NodeProvisioner> provisioner;
     private final ManagerNews managerNews;
     private final NodeProvisioner.Limits limits;
@@ -107,6 +107,13 @@ public final class NodeProvisioning {
     public NodeProvisioning keepingVersions(boolean wanted) {
         NodeProvisioning changed = copy();
         changed.keepVersions = wanted;
+        return changed;
+    }
+
+    /// Does not downgrade a node, as the belt of an operator who has not upgraded yet would.
+    public NodeProvisioning keepingNewerVersions() {
+        NodeProvisioning changed = copy();
+        changed.bundles = bundles.keepingNewer();
         return changed;
     }
 
