@@ -102,7 +102,9 @@ public final class NetworkJson {
         for (NetworkSpec.Range range : network.spec().ranges()) {
             range.reserved()
                     .forEach((name, address) -> {
-                        if (subnet.reserved().contains(address)) {
+                        String canonical =
+                                Cidr.find(address).map(each -> each.addressAt(0)).orElse(address);
+                        if (subnet.reserved().contains(canonical)) {
                             reserved.put(name, address);
                         }
                     });
