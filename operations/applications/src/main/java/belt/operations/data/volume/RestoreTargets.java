@@ -123,7 +123,7 @@ public record RestoreTargets(
     /// The leader stops only the tasks that a claim binds.
     private static void requireReplaceable(ClaimedVolume volume, ServiceSummary service) {
         for (ServiceVolumes.VolumeMount mount : new ServiceVolumes(service.spec()).mounts()) {
-            if (!ServiceVolumes.matches(mount.volume(), volume.name())) {
+            if (!ServiceVolumes.matches(/* name= */ mount.volume(), /* volume= */ volume.name())) {
                 continue;
             }
             if (!mount.plain()) {
