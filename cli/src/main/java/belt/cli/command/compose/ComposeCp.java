@@ -84,6 +84,7 @@ final class ComposeCp implements Command {
         String key = from.isLocal() ? to.service() : from.service();
         List<TaskSummary> tasks;
         try (var _ = call.apis().readAhead(List.of(Read.SERVICES))) {
+            var _ = call.apis().manager(); // a wrong --host is reported before a missing file
             project.requireSelectedEnvironment(call);
             tasks = containers(call, key);
         }
