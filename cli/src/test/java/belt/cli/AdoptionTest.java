@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// The plan and the order of an adoption, in a real cluster whose node has no engine. `AdoptionIT` tests the node's part.
-@Tag("slow")
+@Tag("full")
 class AdoptionTest {
     private static final String CAREFUL_UP = "compose up -d -y --pull never";
     private static final String UP = "compose up -d --pull never --accept-risk config-change";

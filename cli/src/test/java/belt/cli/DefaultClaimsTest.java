@@ -45,7 +45,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Default claims from deployment to node removal, in a real cluster.
-@Tag("slow")
+@Tag("full")
 class DefaultClaimsTest {
     private static final String DB =
             "services: {db: {image: db, volumes: ['data:/data'], deploy: {QUICK}}}\nvolumes: {data: {%s}}";

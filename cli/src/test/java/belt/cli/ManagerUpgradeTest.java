@@ -19,7 +19,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /// `belt manager upgrade` in a real cluster.
 @ExtendWith(SharedCluster.Resolver.class)
-@Tag("slow")
+@Tag("full")
 class ManagerUpgradeTest {
     private static final Scenario ALL =
             new Scenario(cluster -> {

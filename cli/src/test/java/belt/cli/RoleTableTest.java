@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Runs every command with every role, in a healthy and in a failing cluster, and compares the exit codes with the tables in
 /// `src/test/resources/roles`, which `-Dgolden.update` rewrites. Machines have no SSH here, so admin and owner only plan their changes.
-@Tag("slow")
+@Tag("full")
 @TestMethodOrder(MethodOrderer.MethodName.class)
 class RoleTableTest {
     /// They start another program, serve until they are interrupted, or need a cloud or an engine.

@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Rollbacks of one service of a Compose project, in a cluster in this process.
-@Tag("slow")
+@Tag("full")
 class ServiceRollbackTest {
     private static final String ROLLBACK = "service rollback -d shop_web";
 

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// The waves of `belt upgrade` in a cluster of one manager and four workers.
-@Tag("slow")
+@Tag("full")
 class UpgradeWavesTest {
     @AutoClose private static HostedCluster cluster;
 
