@@ -104,6 +104,7 @@ public final class LogClient {
         boolean endsEarly = wanted.until() != null && !wanted.follow() && wanted.tail() != 0;
         query.put("tail", lines(endsEarly ? -1 : wanted.tail()));
         query.put("framed", "1");
+        query.put("compact", "1");
         if (wanted.timestamps()) {
             query.put("timestamps", "1");
         }

@@ -1,7 +1,9 @@
 package belt.client;
 
 import belt.core.BeltException;
+import belt.model.LogOrigin;
 import belt.model.RetainedLogs;
+import java.io.BufferedInputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -56,7 +58,7 @@ public final class LogStream implements AutoCloseable {
 
     LogStream(InputStream in, String place, boolean timestamps) {
         this.timestamps = timestamps;
-        this.in = in;
+        this.in = new BufferedInputStream(in, 32 << 10);
         this.place = place;
     }
 
@@ -128,27 +130,26 @@ public final class LogStream implements AutoCloseable {
     }
 
     private Line line(boolean error, String frame) {
-        String timestamp =
-                timestamps && !frame.startsWith(PREFIX)
-                        ? frame.substring(0, frame.indexOf(' ') + 1)
-                        : "";
-        String text = frame.substring(timestamp.length());
-        String line = text.endsWith("\n") ? text.substring(0, text.length() - 1) : text;
-        int space = line.indexOf(' ');
-        String attributes = space < 0 ? line : line.substring(0, space);
-        if (!attributes.equals(lastAttributes)) {
+        boolean stamped =
+                timestamps && !frame.startsWith(PREFIX) && !frame.startsWith(LogOrigin.UNCHANGED);
+        int start = stamped ? frame.indexOf(' ') + 1 : 0;
+        int end = frame.endsWith("\n") ? frame.length() - 1 : frame.length();
+        int space = frame.indexOf(' ', start);
+        String attributes = frame.substring(start, space < 0 ? end : space);
+        if (!attributes.equals(LogOrigin.UNCHANGED) && !attributes.equals(lastAttributes)) {
             lastAttributes = attributes;
             details = details(attributes);
             String number = details.getOrDefault("belt.slot", "");
             slot = number.matches("\\d{1,18}") ? Long.valueOf(number) : null;
         }
-        String words = details.isEmpty() ? line : space < 0 ? "" : line.substring(space + 1);
+        String words =
+                frame.substring(details.isEmpty() ? start : space < 0 ? end : space + 1, end);
         return new Line(
                 error,
                 details.getOrDefault(PREFIX + "task.id", ""),
                 details.getOrDefault(PREFIX + "node.id", ""),
                 slot,
-                timestamp + words);
+                frame.substring(0, start) + words);
     }
 
     private static Map<String, String> details(String text) {

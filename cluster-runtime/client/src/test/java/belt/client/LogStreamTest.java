@@ -68,7 +68,27 @@ class LogStreamTest {
             assertThat(log.next()).contains(hello());
             assertThat(node.requests())
                     .containsExactly(
-                            "GET /tasks/t1/logs?details=1&stdout=1&stderr=1&follow=1&tail=10&framed=1");
+                            "GET /tasks/t1/logs?details=1&stdout=1&stderr=1&follow=1&tail=10&framed=1&compact=1");
+        }
+    }
+
+    @Test
+    void aLineWithoutAnOriginHasThePreviousOne() throws Exception {
+        String time = "2026-01-01T00:00:00.000000000Z ";
+        String frames =
+                frame(1, time + "com.docker.swarm.task.id=t1,belt.slot=3 = a\n")
+                        + frame(2, time + "= = b\n")
+                        + frame(1, time + "= \n")
+                        + frame(1, "= rest of a long line");
+        try (ScriptedNode node = node(Answer.last(OPEN + frames));
+                ClusterClient client = node.client();
+                LogStream log =
+                        client.logs().service("s1", new LogClient.Query(-1, false, null, true))) {
+            assertThat(log.next()).contains(new LogStream.Line(false, "t1", "", 3L, time + "= a"));
+            assertThat(log.next()).contains(new LogStream.Line(true, "t1", "", 3L, time + "= b"));
+            assertThat(log.next()).contains(new LogStream.Line(false, "t1", "", 3L, time));
+            assertThat(log.next())
+                    .contains(new LogStream.Line(false, "t1", "", 3L, "rest of a long line"));
         }
     }
 

@@ -31,9 +31,14 @@ final class LogMerge implements AutoCloseable {
     /// A task whose timestamps advance this far within {@link #QUIET_TIME} is sending old lines, unless they are later than the request.
     private static final Duration LEAP = Duration.ofSeconds(2);
 
+    private static final int MAX_BATCH_CHARS = 16 << 10;
+
+    record Printed(String taskId, String text) {}
+
     interface Output {
+        /// @param lines of one stream; a write for each would take most of the time of printing a long log
         /// @return false if no more lines are wanted
-        boolean print(String taskId, boolean error, String text);
+        boolean print(boolean error, List<Printed> lines);
     }
 
     private static final class Task {
@@ -140,19 +145,34 @@ final class LogMerge implements AutoCloseable {
     }
 
     private synchronized void printUpTo(Instant limit) {
+        var batch = new ArrayList<Printed>();
+        int chars = 0;
+        boolean error = false;
         while (open && !Thread.currentThread().isInterrupted()) {
             LineSorter.Line line = sorter.poll(limit);
             if (line == null) {
-                return;
+                break;
             }
             Task task = tasks.get(line.task());
-            boolean surplus =
-                    countsForTail(line.time())
-                            && task.replicaLines.getAndDecrement() > query.tail();
-            if (!surplus && !output.print(task.id, line.error(), line.text())) {
-                open = false;
+            if (countsForTail(line.time()) && task.replicaLines.getAndDecrement() > query.tail()) {
+                continue;
             }
+            if (line.error() != error || chars > MAX_BATCH_CHARS) {
+                print(error, batch);
+                chars = 0;
+                error = line.error();
+            }
+            batch.add(new Printed(task.id, line.text()));
+            chars += line.text().length() + 1;
         }
+        print(error, batch);
+    }
+
+    private void print(boolean error, List<Printed> batch) {
+        if (open && !batch.isEmpty() && !output.print(error, List.copyOf(batch))) {
+            open = false;
+        }
+        batch.clear();
     }
 
     /// Prints the backlog and then the lines that follow, until the merge is closed.

@@ -14,6 +14,7 @@ import belt.core.Fanout;
 import belt.core.NameRanges;
 import belt.core.Outcome;
 import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -137,7 +138,7 @@ public final class LogPrinter {
     }
 
     private void merge(Reading reading) throws InterruptedException {
-        try (var merge = new LogMerge(query, call.io().clock().instant(), this::printLine)) {
+        try (var merge = new LogMerge(query, call.io().clock().instant(), this::printLines)) {
             try {
                 reading.addTo(merge);
             } catch (BeltException e) {
@@ -308,9 +309,16 @@ public final class LogPrinter {
     }
 
     /// @return false if the reader of a pipe has exited
-    private boolean printLine(String taskId, boolean error, String text) {
+    private boolean printLines(boolean error, List<LogMerge.Printed> lines) {
+        var text = new StringBuilder();
+        for (LogMerge.Printed line : lines) {
+            if (prefixed) {
+                text.append(prefixes.of(line.taskId())).append("    | ");
+            }
+            text.append(line.text()).append('\n');
+        }
         PrintStream to = error ? err : call.io().out();
-        to.println(prefixed ? prefixes.of(taskId) + "    | " + text : text);
+        to.writeBytes(text.toString().getBytes(StandardCharsets.UTF_8));
         return !to.checkError();
     }
 }

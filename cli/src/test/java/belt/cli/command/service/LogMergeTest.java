@@ -32,7 +32,7 @@ class LogMergeTest {
         return new LogMerge(
                 query,
                 Instant.ofEpochSecond(10),
-                (_, _, text) -> printed.add(text),
+                (_, lines) -> printed.addAll(lines.stream().map(LogMerge.Printed::text).toList()),
                 new LineSorter(temporary, 20_000));
     }
 

@@ -35,13 +35,24 @@ final class LogLines implements LogSource.Sink {
     private static final int MAX_LINE_BYTES = 1 << 20;
     private static final int SYSTEM_ERROR = 3;
     private static final int MAX_REASONS = 30;
+    private static final byte[] UNCHANGED =
+            (LogOrigin.UNCHANGED + " ").getBytes(StandardCharsets.UTF_8);
+
+    /// Which lines state their origin.
+    enum Details {
+        NONE,
+        ALL,
+
+        /// Those whose origin differs from the previous line's. The origin is several times as long as a typical line.
+        CHANGED
+    }
 
     private record Origin(TaskId task, int stream) {}
 
     private record PartialLine(LogOrigin writer, ByteArrayOutputStream bytes) {}
 
     private final ServiceId service;
-    private final boolean details;
+    private final Details details;
     private final boolean timestamps;
     private final boolean raw;
     private final LongSupplier shareBytes;
@@ -51,17 +62,19 @@ final class LogLines implements LogSource.Sink {
     private final Deque<byte[]> ready = new ArrayDeque<>();
     private final List<IntConsumer> paused = new ArrayList<>();
     private long readyBytes;
+    private @Nullable LogOrigin lastWriter;
+    private byte[] lastAttributes = {};
     private boolean ended;
 
     /// @param raw whether the task has a terminal: then the output is not framed
-    LogLines(ServiceId service, boolean details, boolean timestamps, boolean raw) {
+    LogLines(ServiceId service, Details details, boolean timestamps, boolean raw) {
         this(service, details, timestamps, raw, () -> KEPT_BYTES);
     }
 
     /// @param shareBytes how much may be buffered and in transit
     LogLines(
             ServiceId service,
-            boolean details,
+            Details details,
             boolean timestamps,
             boolean raw,
             LongSupplier shareBytes) {
@@ -172,10 +185,23 @@ final class LogLines implements LogSource.Sink {
 
     /// `2026-… node=…,service=…,task=… text`: the time stays first.
     private byte[] withDetails(LogOrigin writer, byte[] line) {
-        if (!details) {
+        if (details == Details.NONE) {
             return line;
         }
-        String attributes =
+        int head = timestamps ? LineTimestamp.find(line).map(LineTimestamp::length).orElse(0) : 0;
+        byte[] middle = attributes(writer);
+        return ByteBuffer.allocate(line.length + middle.length)
+                .put(line, 0, head)
+                .put(middle)
+                .put(line, head, line.length - head)
+                .array();
+    }
+
+    private byte[] attributes(LogOrigin writer) {
+        if (writer.equals(lastWriter)) {
+            return details == Details.CHANGED ? UNCHANGED : lastAttributes;
+        }
+        String text =
                 pair("com.docker.swarm.node.id", writer.node().value())
                         + ","
                         + pair("com.docker.swarm.service.id", service.value())
@@ -183,13 +209,9 @@ final class LogLines implements LogSource.Sink {
                         + pair("com.docker.swarm.task.id", writer.task().value())
                         + (writer.slot() == null ? "" : ",belt.slot=" + writer.slot())
                         + " ";
-        int head = timestamps ? LineTimestamp.find(line).map(LineTimestamp::length).orElse(0) : 0;
-        byte[] middle = attributes.getBytes(StandardCharsets.UTF_8);
-        return ByteBuffer.allocate(line.length + middle.length)
-                .put(line, 0, head)
-                .put(middle)
-                .put(line, head, line.length - head)
-                .array();
+        lastWriter = writer;
+        lastAttributes = text.getBytes(StandardCharsets.UTF_8);
+        return lastAttributes;
     }
 
     private static String pair(String name, String value) {
@@ -290,7 +312,7 @@ final class LogLines implements LogSource.Sink {
                 return null;
             }
             // Each write costs an HTTP chunk, a TLS record and a system call.
-            var batch = new ByteArrayOutputStream();
+            var batch = new ByteArrayOutputStream((int) Math.min(readyBytes, 2 * WRITE_BYTES));
             while (!ready.isEmpty() && batch.size() < WRITE_BYTES) {
                 batch.writeBytes(ready.remove());
             }

@@ -107,7 +107,7 @@ public final class LogsApi {
         var lines =
                 new LogLines(
                         selection.service(),
-                        query.lenientFlag("details"),
+                        details(query),
                         wanted.timestamps(),
                         raw,
                         budget::shareBytes);
@@ -202,6 +202,13 @@ public final class LogsApi {
 
         long number = source.open(LogFollower.byNode(byLog.values()), missing, wanted, lines);
         return () -> source.cancel(number);
+    }
+
+    private static LogLines.Details details(Query query) {
+        if (!query.lenientFlag("details")) {
+            return LogLines.Details.NONE;
+        }
+        return query.lenientFlag("compact") ? LogLines.Details.CHANGED : LogLines.Details.ALL;
     }
 
     private static String type(Exchange exchange, boolean tty) {

@@ -54,7 +54,7 @@ class LogFollowerTest {
                     "{\"Name\":\"web\",\"TaskTemplate\":{\"ContainerSpec\":{\"Image\":\"nginx\"}}}",
                     TaskState.RUNNING);
     private final Task first = cluster.store().read(view -> view.tasksOf(web).iterator().next());
-    private final LogLines lines = new LogLines(web, false, false, true);
+    private final LogLines lines = new LogLines(web, LogLines.Details.NONE, false, true);
     private final BlockingQueue<Opened> opened = new LinkedBlockingQueue<>();
     private final AtomicInteger cancelled = new AtomicInteger();
     private final AtomicBoolean leading = new AtomicBoolean(true);

@@ -31,7 +31,7 @@ class LogLinesTest {
 
     @Test
     void aDroppedReaderIsToldWhyEvenIfTheNodesHadFinished() throws Exception {
-        var lines = new LogLines(SERVICE, false, false, false);
+        var lines = new LogLines(SERVICE, LogLines.Details.NONE, false, false);
         chunk(lines, "unread\n");
         lines.end(List.of());
         lines.abort("it has paused");
@@ -42,7 +42,7 @@ class LogLinesTest {
 
     @Test
     void endsAsIncompleteWhenANodeNeverFinishes() throws Exception {
-        var silent = new LogLines(new ServiceId("web"), false, false, false);
+        var silent = new LogLines(new ServiceId("web"), LogLines.Details.NONE, false, false);
         var written = new ByteArrayOutputStream();
         silent.copyTo(written, Duration.ofMillis(1));
         assertThat(written.toString(StandardCharsets.UTF_8))
@@ -51,7 +51,7 @@ class LogLinesTest {
 
     @Test
     void piecesBecomeOneFrameALine() throws Exception {
-        LogLines lines = new LogLines(SERVICE, false, false, false);
+        LogLines lines = new LogLines(SERVICE, LogLines.Details.NONE, false, false);
         chunk(lines, "a");
         chunk(lines, "b\nc\nrest");
         lines.end(List.of());
@@ -61,7 +61,7 @@ class LogLinesTest {
 
     @Test
     void detailsStandBetweenTimeAndText() throws Exception {
-        LogLines lines = new LogLines(SERVICE, true, true, false);
+        LogLines lines = new LogLines(SERVICE, LogLines.Details.ALL, true, false);
         chunk(lines, "2026-01-01T00:00:00.000000000Z hi\n");
         lines.end(List.of());
         assertThat(copy(lines).substring(8))
@@ -71,8 +71,24 @@ class LogLinesTest {
     }
 
     @Test
+    void aCompactLogStatesTheOriginOnlyWhenItChanges() throws Exception {
+        var lines = new LogLines(SERVICE, LogLines.Details.CHANGED, false, false);
+        chunk(lines, "a\nb\nunfinished");
+        lines.chunk(
+                new LogOrigin(NODE, new TaskId("u"), null),
+                1,
+                "c\n".getBytes(StandardCharsets.UTF_8));
+        chunk(lines, "\nd\n");
+        lines.end(List.of());
+        String ids =
+                "com.docker.swarm.node.id=n,com.docker.swarm.service.id=s,com.docker.swarm.task.id=";
+        assertThat(copy(lines).replaceAll("(?s)\1\0{6}.", "").lines())
+                .containsExactly(ids + "t a", "= b", ids + "u c", ids + "t unfinished", "= d");
+    }
+
+    @Test
     void whatIsMissingIsSaid() throws Exception {
-        LogLines lines = new LogLines(SERVICE, false, false, false);
+        LogLines lines = new LogLines(SERVICE, LogLines.Details.NONE, false, false);
         lines.end(List.of("node x is not available"));
         assertThat(copy(lines))
                 .startsWith("\3\0\0\0")
@@ -82,14 +98,14 @@ class LogLinesTest {
 
     @Test
     void thousandsOfMissingNodesMakeAShortError() throws Exception {
-        LogLines lines = new LogLines(SERVICE, false, false, false);
+        LogLines lines = new LogLines(SERVICE, LogLines.Details.NONE, false, false);
         lines.end(Collections.nCopies(3_000, "node x is not available"));
         assertThat(copy(lines)).hasSizeLessThan(1_000).endsWith(", and 2970 more\n");
     }
 
     @Test
     void aNodeWithoutFlowControlCannotExhaustMemory() throws Exception {
-        LogLines lines = new LogLines(SERVICE, false, false, true);
+        LogLines lines = new LogLines(SERVICE, LogLines.Details.NONE, false, true);
         String megabyte = "x".repeat(1 << 20);
         for (int i = 0; i < 20; i++) {
             chunk(lines, megabyte);
@@ -99,7 +115,7 @@ class LogLinesTest {
 
     @Test
     void aLongLineHasOneTimestamp() throws Exception {
-        LogLines lines = new LogLines(SERVICE, false, true, false);
+        LogLines lines = new LogLines(SERVICE, LogLines.Details.NONE, true, false);
         chunk(lines, "2026-01-01T00:00:00.000000000Z first,");
         chunk(lines, "2026-01-01T00:00:00.000000000Z second\n");
         lines.end(List.of());
@@ -109,7 +125,7 @@ class LogLinesTest {
 
     @Test
     void aLogLargerThanTheBufferArrivesCompletelyInFewWrites() throws Exception {
-        var lines = new LogLines(SERVICE, true, false, false);
+        var lines = new LogLines(SERVICE, LogLines.Details.ALL, false, false);
         var node =
                 new IntConsumer() {
                     int sent;
