@@ -150,7 +150,7 @@ final class RequestSession {
         }
         List<Integer> ports =
                 destinations.ports().stream()
-                        .filter(each -> each.protocol() == Protocol.TCP && each.onIngress())
+                        .filter(each -> each.protocol() == Protocol.TCP && each.keepsMarks())
                         .map(Destinations.Port::published)
                         .toList();
         allowedPorts.addAll(ports);

@@ -30,8 +30,9 @@ public record Destinations(
     }
 
     /// @param service its id
-    /// @param onIngress whether all its tasks are reached through the ingress network, and see the client's source port
-    public record Port(int published, Protocol protocol, String service, boolean onIngress) {}
+    /// @param keepsMarks whether its tasks see a client's source port and DSCP value, by which they recognize test requests. They must all be
+    ///     on the ingress network, and not be proxies, whose connections get a DSCP value of their own
+    public record Port(int published, Protocol protocol, String service, boolean keepsMarks) {}
 
     /// @param gateway its IPv4 address, at which the name server listens
     /// @param tasks the IPv4 addresses of this node's
@@ -68,7 +69,8 @@ public record Destinations(
                                         each.published(),
                                         each.protocol(),
                                         each.service().value(),
-                                        table.ingress()
+                                        !each.proxy()
+                                                && table.ingress()
                                                         .filter(ingress ->
                                                                 !MeshRules.covers(
                                                                         ingress, host.address()))

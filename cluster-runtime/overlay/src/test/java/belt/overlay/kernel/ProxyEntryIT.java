@@ -131,6 +131,15 @@ class ProxyEntryIT {
     }
 
     @Test
+    void getsNoTestRequestsBecauseItsTagWouldReplaceTheirMark() throws Exception {
+        announce();
+        announce(runProxy(OLD, "10.60.0.11"));
+        assertThat(networks.destinations().ports())
+                .hasSize(2)
+                .noneMatch(Destinations.Port::keepsMarks);
+    }
+
+    @Test
     void aNodeWithoutProxyAndBeltdReachesTheReplacement() throws Exception {
         lab.host("n2", "10.9.0.2");
         announce();
