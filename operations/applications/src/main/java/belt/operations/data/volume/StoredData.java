@@ -128,12 +128,10 @@ public record StoredData(
                 }
             }
             report.retained().forEach(name -> all.add(of(node, Kind.RETAINED, name)));
-            // Engines before 26 mount a part of a volume by its path.
             report.paths().stream()
                     .filter(path ->
                             report.volumes().stream()
-                                    .noneMatch(
-                                            each -> path.contains("/" + each.name() + "/_data/")))
+                                    .noneMatch(each -> leadsInto(path, each.name())))
                     .filter(path ->
                             holders.entrySet().stream()
                                     .noneMatch(claim ->
@@ -147,6 +145,12 @@ public record StoredData(
                         .thenComparing(StoredData::kind)
                         .thenComparing(StoredData::name));
         return all;
+    }
+
+    /// Adopted directories are mounted by a path, as is any part of a volume by engines before 26.
+    private static boolean leadsInto(String path, String volume) {
+        return path.contains("/" + volume + "/_data/")
+                || (path + "/").contains("/belt-adopted/" + volume + "/");
     }
 
     private static StoredData of(NodeSummary node, Kind kind, String name) {
