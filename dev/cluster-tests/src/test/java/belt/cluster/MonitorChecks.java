@@ -37,7 +37,9 @@ abstract class MonitorChecks {
                 named() { grep -ho "$1:v*[0-9]*\\.[0-9.]*" "$CLONE"/examples/monitor*/compose.yaml | sort -u; }
                 image $(named prom/prometheus) prometheus
                 image $(named influxdb) influxd influx
-                on node4 tag hello $(named grafana/grafana)
+                on node4 create --name made -e PORT=3000 hello
+                on node4 commit made $(named grafana/grafana)
+                on node4 rm made
                 for n in node{1..4}; do
                     on $n run --name made --entrypoint sh hello -c 'busybox ln -s busybox /bin/cat; echo exec busybox sleep 1h >/bin/telegraf; busybox chmod +x /bin/telegraf'
                     on $n commit made $(named telegraf)
