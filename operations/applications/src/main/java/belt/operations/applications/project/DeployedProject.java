@@ -22,6 +22,7 @@ import belt.model.NodeState;
 import belt.model.RestartCondition;
 import belt.model.ServiceName;
 import belt.model.ServiceSpec;
+import belt.model.TaskOption;
 import belt.model.TaskState;
 import belt.operations.Progress;
 import belt.operations.access.api.Apis;
@@ -148,9 +149,17 @@ public final class DeployedProject {
                         .toList();
         TaskSamples samples = manager.tasks().samples(candidates, Map.of());
         return candidates.stream()
-                .filter(each -> tasks(samples, each).anyMatch(task -> task.state().terminal()))
+                .filter(each -> tasks(samples, each).anyMatch(DeployedProject::staysExited))
                 .map(ServiceSummary::name)
                 .collect(Collectors.toSet());
+    }
+
+    /// The leader records that a slot's newest task has ended before it decides on a replacement, which changes the desired state.
+    static boolean staysExited(TaskSummary task) {
+        return task.state().terminal()
+                && (task.desired().terminal()
+                        || task.spec().restart().isNever()
+                        || TaskOption.FINAL_EXIT.isSet(task.spec().container()));
     }
 
     /// For a listing, which must not wait for a node whose engine hangs.
