@@ -194,7 +194,8 @@ class AgentTest {
                                 false,
                                 null,
                                 -1,
-                                null));
+                                null,
+                                4096));
 
         List<Message> got = managers.latest().received;
         Wait.until("end", () -> got.getLast() instanceof LogMessage.LogEnd);

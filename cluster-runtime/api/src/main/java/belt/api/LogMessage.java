@@ -15,6 +15,7 @@ public sealed interface LogMessage extends Message {
     /// @param since null = from the beginning
     /// @param tail lines from the end; -1 = all
     /// @param retained null to send only the logs of `tasks`
+    /// @param batchBytes the {@link LogChunk#cost} up to which a chunk may collect lines
     record LogSubscribe(
             long subscription,
             List<TaskId> tasks,
@@ -24,7 +25,8 @@ public sealed interface LogMessage extends Message {
             boolean timestamps,
             @Nullable Instant since,
             long tail,
-            @Nullable Retained retained)
+            @Nullable Retained retained,
+            int batchBytes)
             implements LogMessage {
         public LogSubscribe {
             tasks = List.copyOf(tasks);
@@ -55,18 +57,35 @@ public sealed interface LogMessage extends Message {
     /// A subscription has no limit until its first window arrives.
     record LogWindow(long subscription, long limit) implements LogMessage {}
 
-    /// ↑ A piece of a task's log.
+    /// ↑ Consecutive lines of a task's log. A very long line counts as several.
     ///
     /// @param stream 1 = stdout, 2 = stderr
+    /// @param data the first line
     /// @param slot the task's; null unless the subscription includes retained logs
-    record LogChunk(long subscription, TaskId task, int stream, Bytes data, @Nullable Long slot)
+    /// @param more the other lines
+    record LogChunk(
+            long subscription,
+            TaskId task,
+            int stream,
+            Bytes data,
+            @Nullable Long slot,
+            List<Bytes> more)
             implements LogMessage {
         /// Covers the labels that the leader adds to a line. This number is part of the protocol.
         private static final int OVERHEAD_BYTES = 200;
 
+        public LogChunk {
+            more = List.copyOf(more);
+        }
+
+        public static int costOfLine(int bytes) {
+            return OVERHEAD_BYTES + bytes;
+        }
+
         /// The number of bytes that this chunk takes from a {@link LogWindow}.
         public int cost() {
-            return OVERHEAD_BYTES + data.length();
+            return costOfLine(data.length())
+                    + more.stream().mapToInt(line -> costOfLine(line.length())).sum();
         }
     }
 

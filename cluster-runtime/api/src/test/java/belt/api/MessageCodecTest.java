@@ -19,7 +19,13 @@ class MessageCodecTest {
         for (Message message :
                 List.<Message>of(
                         new JoinMessage.RootRequest(),
-                        new LogMessage.LogChunk(1, new TaskId("t"), 1, Bytes.empty(), 0L),
+                        new LogMessage.LogChunk(
+                                1,
+                                new TaskId("t"),
+                                1,
+                                Bytes.empty(),
+                                0L,
+                                List.of(Bytes.of(new byte[2]), Bytes.empty())),
                         new JoinMessage.JoinRequest(
                                 1,
                                 1,

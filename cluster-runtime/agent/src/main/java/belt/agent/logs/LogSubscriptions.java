@@ -6,9 +6,9 @@ import belt.api.LogMessage.LogChunk;
 import belt.api.LogMessage.LogEnd;
 import belt.api.LogMessage.LogSubscribe;
 import belt.core.BeltException;
-import belt.core.Bytes;
 import belt.engine.LogQuery;
 import belt.model.TaskId;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -166,12 +166,11 @@ public final class LogSubscriptions implements AutoCloseable {
             }
             LogMessage.Retained retained = spec.retained();
             // Without an end time, the engine finds the last lines itself.
-            LogRange range =
-                    retained == null || retained.until() == null
-                            ? new LogRange(null, -1, sinkOf(log))
-                            : new LogRange(retained.until(), retained.tail(), sinkOf(log));
+            Instant until = retained == null ? null : retained.until();
+            long tail = retained == null || until == null ? -1 : retained.tail();
+            LogRange.Reader reader = sink -> copy(log, query(spec.follow(), spec.tail()), sink);
             try {
-                range.copy(sink -> copy(log, query(spec.follow(), spec.tail()), sink));
+                batcherOf(log).copy(out -> new LogRange(until, tail, out).copy(reader));
                 return "";
             } catch (BeltException e) {
                 return "task " + task + ": " + e.getMessage();
@@ -195,7 +194,7 @@ public final class LogSubscriptions implements AutoCloseable {
                 SlotTail tail = Objects.requireNonNull(tails.get(log.slot()));
                 try {
                     if (tail.needs(log)) {
-                        tail.copy(sink -> copy(log, all, sink), sinkOf(log));
+                        batcherOf(log).copy(out -> tail.copy(sink -> copy(log, all, sink), out));
                     }
                 } catch (BeltException e) { // one damaged log must not hide the others
                     error = "task " + log.task() + ": " + e.getMessage();
@@ -221,16 +220,24 @@ public final class LogSubscriptions implements AutoCloseable {
                     follow, spec.stdout(), spec.stderr(), spec.timestamps(), spec.since(), tail);
         }
 
-        private LogQuery.Sink sinkOf(NodeLogs.Log log) {
+        private ChunkBatcher batcherOf(NodeLogs.Log log) {
             Long slot = spec.retained() == null ? null : log.slot();
-            return (stream, data) -> {
-                var chunk =
-                        new LogChunk(spec.subscription(), log.task(), stream, Bytes.of(data), slot);
-                window.acquire(chunk.cost());
-                if (!session.sendMuch(chunk)) {
-                    throw new InterruptedException("the session is gone");
-                }
-            };
+            return new ChunkBatcher(
+                    window,
+                    spec.batchBytes(),
+                    (stream, lines) -> {
+                        var chunk =
+                                new LogChunk(
+                                        spec.subscription(),
+                                        log.task(),
+                                        stream,
+                                        lines.getFirst(),
+                                        slot,
+                                        lines.subList(1, lines.size()));
+                        if (!session.sendMuch(chunk)) {
+                            throw new InterruptedException("the session is gone");
+                        }
+                    });
         }
 
         private void ended(String error) {

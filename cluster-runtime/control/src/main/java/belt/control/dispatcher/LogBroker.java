@@ -23,6 +23,8 @@ import org.jspecify.annotations.Nullable;
 /// Fetches tasks' logs from their nodes for readers. Chunks arrive on the dispatcher's thread and must be processed
 /// without waiting.
 public final class LogBroker {
+    private static final int BATCH_BYTES = 64 << 10;
+
     /// The request of a reader.
     ///
     /// @param since null = from the beginning
@@ -121,7 +123,8 @@ public final class LogBroker {
                             spec.timestamps(),
                             spec.since(),
                             spec.tail(),
-                            retained == null ? null : partOf(node, retained)));
+                            retained == null ? null : partOf(node, retained),
+                            BATCH_BYTES));
             link.send(new LogMessage.LogWindow(number, LogFlow.MIN_WINDOW));
         });
         return number;
@@ -185,10 +188,11 @@ public final class LogBroker {
     void chunk(NodeId node, LogMessage.LogChunk chunk) {
         Subscription subscription = subscriptions.get(chunk.subscription());
         if (subscription != null && subscription.open.contains(node)) {
-            subscription.sink.chunk(
-                    new LogOrigin(node, chunk.task(), chunk.slot()),
-                    chunk.stream(),
-                    chunk.data().toArray());
+            var origin = new LogOrigin(node, chunk.task(), chunk.slot());
+            subscription.sink.chunk(origin, chunk.stream(), chunk.data().toArray());
+            chunk.more()
+                    .forEach(line ->
+                            subscription.sink.chunk(origin, chunk.stream(), line.toArray()));
             LogFlow flow = subscription.flows.get(node);
             if (flow != null && flow.receive(chunk.cost())) {
                 subscription.sink.whenReady(

@@ -109,7 +109,14 @@ class LogBrokerTest {
                         List.of(),
                         new LogBroker.Request(false, true, true, false, null, -1, null),
                         new Peers());
-        var chunk = new LogMessage.LogChunk(number, TASK, 1, Bytes.of(new byte[800]), null);
+        var chunk =
+                new LogMessage.LogChunk(
+                        number,
+                        TASK,
+                        1,
+                        Bytes.of(new byte[300]),
+                        null,
+                        List.of(Bytes.of(new byte[300])));
         long limit = LogFlow.MIN_WINDOW;
         long used = 0;
         for (int round = 0; round < 3; round++) {
