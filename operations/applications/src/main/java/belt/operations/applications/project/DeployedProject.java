@@ -157,7 +157,8 @@ public final class DeployedProject {
     /// The leader records that a slot's newest task has ended before it decides on a replacement, which changes the desired state.
     static boolean staysExited(TaskSummary task) {
         return task.state().terminal()
-                && (task.desired().terminal()
+                && (task.desired().after(TaskState.COMPLETE)
+                        || task.desired() == task.state() // a job's task that has completed
                         || task.spec().restart().isNever()
                         || TaskOption.FINAL_EXIT.isSet(task.spec().container()));
     }

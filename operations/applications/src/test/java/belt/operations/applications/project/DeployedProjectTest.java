@@ -18,4 +18,10 @@ class DeployedProjectTest {
         assertThat(DeployedProject.staysExited(task("shutdown", "failed"))).isTrue();
         assertThat(DeployedProject.staysExited(task("shutdown", "running"))).isFalse();
     }
+
+    @Test
+    void aJobsTaskIsRetriedUnlessItHasCompleted() {
+        assertThat(DeployedProject.staysExited(task("complete", "failed"))).isFalse();
+        assertThat(DeployedProject.staysExited(task("complete", "complete"))).isTrue();
+    }
 }
