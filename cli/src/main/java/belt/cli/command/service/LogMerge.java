@@ -36,7 +36,7 @@ final class LogMerge implements AutoCloseable {
     record Printed(String taskId, String text) {}
 
     interface Output {
-        /// @param lines of one stream; a write for each would take most of the time of printing a long log
+        /// @param lines of one stream, so that they need only one write
         /// @return false if no more lines are wanted
         boolean print(boolean error, List<Printed> lines);
     }

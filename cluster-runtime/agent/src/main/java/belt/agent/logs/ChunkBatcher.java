@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.locks.ReentrantLock;
 
-/// Collects the lines of one log, because a message for each would take most of the time of sending a backlog. The lock guards all state,
+/// Collects the lines of one log, because a message for each would keep the leader's dispatcher busy. The lock guards all state,
 /// and is held while a batch is sent, which keeps the batches in order.
 final class ChunkBatcher implements LogQuery.Sink {
     private static final Duration MAX_DELAY = Duration.ofMillis(10);
