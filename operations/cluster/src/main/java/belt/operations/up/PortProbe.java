@@ -32,28 +32,34 @@ public record PortProbe(String host, int port) {
         return answer;
     }
 
+    /// A server with another protocol, such as PostgreSQL, closes the connection on an HTTP request. Unlike a forwarder
+    /// without a target, it waits for a client that sends nothing.
     private Answer ask() {
-        try (var socket = new Socket()) {
-            socket.connect(new InetSocketAddress(host, port), TIMEOUT_MILLIS);
-            socket.setSoTimeout(TIMEOUT_MILLIS);
-            String request = "GET / HTTP/1.1\r\nHost: " + place() + "\r\nConnection: close\r\n\r\n";
-            socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
-            return answer(socket);
+        try {
+            Answer answer =
+                    ask("GET / HTTP/1.1\r\nHost: " + place() + "\r\nConnection: close\r\n\r\n");
+            return answer.answers() ? answer : ask("");
         } catch (IOException e) {
             return new Answer(false, false, String.valueOf(e.getMessage()));
         }
     }
 
-    /// A service with another protocol than HTTP, or one that closes the connection because of it, counts as answering.
+    private Answer ask(String request) throws IOException {
+        try (var socket = new Socket()) {
+            socket.connect(new InetSocketAddress(host, port), TIMEOUT_MILLIS);
+            socket.setSoTimeout(TIMEOUT_MILLIS);
+            socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
+            return answer(socket);
+        }
+    }
+
+    /// A server that keeps the connection open counts as answering.
     private static Answer answer(Socket socket) {
         try {
             byte[] begin = socket.getInputStream().readNBytes(5);
             boolean http = new String(begin, StandardCharsets.US_ASCII).equals("HTTP/");
             return begin.length == 0
-                    ? new Answer(
-                            false,
-                            false,
-                            "the connection was closed without a response, which is normal for a server that does not speak HTTP")
+                    ? new Answer(false, false, "the connection was closed without a response")
                     : new Answer(true, http, "");
         } catch (java.net.SocketTimeoutException _) {
             return new Answer(true, false, "");
