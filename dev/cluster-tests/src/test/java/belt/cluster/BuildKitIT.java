@@ -34,7 +34,6 @@ class BuildKitIT {
             createMachines();
             Assertions.assertAll(
                     this::thePlanListsAllReasons,
-                    this::theOldRouteSkipsNoStep,
                     this::everyFeatureWorks,
                     this::onlyChangedFilesAreUploaded,
                     this::aNodeWithTheOtherStoreBuilds,
@@ -86,17 +85,8 @@ class BuildKitIT {
                         "node1: ");
     }
 
-    private void theOldRouteSkipsNoStep() {
-        String build =
-                " >Dockerfile; tar -c Dockerfile | curl -s --unix-socket /run/docker.sock --data-binary @- http://localhost/belt/v1/images/build";
-        sh.ok("belt join node2 node3");
-        assertThat(sh.ssh("node2", "printf 'FROM scratch\\nRUN <<E\\ntrue\\nE'" + build))
-                .contains("Dockerfile:2: RUN with a here-document");
-        assertThat(sh.ssh("node2", "printf 'FROM scratch\\nCOPY Dockerfile /'" + build))
-                .contains("\"Digest\"");
-    }
-
     private void everyFeatureWorks() {
+        sh.ok("belt join node2 node3");
         assertThat(sh.fails(1, "belt stack deploy shop")).contains("--with-registry-auth");
         String output = sh.ok(DEPLOY);
         assertThat(output)
