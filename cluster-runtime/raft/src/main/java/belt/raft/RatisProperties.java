@@ -1,6 +1,5 @@
 package belt.raft;
 
-import belt.raft.pace.Slowness;
 import java.io.File;
 import java.time.Duration;
 import java.util.List;
@@ -25,9 +24,6 @@ final class RatisProperties {
 
     /// One message between managers: an entry with Ratis' share, or several small ones.
     static final int APPEND_BYTES_MAX = ENTRY_BYTES_MAX + (1 << 16);
-
-    /// How long a new manager on a busy machine may take for its first answer.
-    private static final Duration FIRST_ANSWER = Duration.ofSeconds(10);
 
     /// gRPC's logger; referenced here, or its level would be lost to garbage collection.
     private static final Logger GRPC_LOGGER = Logger.getLogger("org.apache.ratis.thirdparty");
@@ -115,9 +111,8 @@ final class RatisProperties {
         // a new member may vote once its lag is this small: the vote of one that lags would stall
         // every commit
         RaftServerConfigKeys.setStagingCatchupGap(keys, 10);
-        // Ratis counts a new member as silent for an election timeout already, however stretched
-        RaftServerConfigKeys.setStagingTimeout(
-                keys, time(elections.max().multipliedBy(Slowness.MAX).plus(FIRST_ANSWER)));
+        // a new manager on a busy machine needs seconds for its first answer
+        RaftServerConfigKeys.setStagingTimeout(keys, time(Duration.ofSeconds(10)));
         // a machine that was suspended for a minute must not lose its Raft server: elections handle
         // that
         RaftServerConfigKeys.setCloseThreshold(keys, time(Duration.ofDays(1)));

@@ -78,7 +78,7 @@ class EvictedPeersIT {
             // leader
             long term = sole.node().status().position().term();
             for (int i = 0; i < ATTEMPTS; i++) {
-                assertThatThrownBy(() -> add(sole, other))
+                assertThatThrownBy(() -> sole.add(other))
                         .isInstanceOfSatisfying(
                                 BeltException.Refused.class,
                                 e -> assertThat(e.code()).isEqualTo(RaftProblem.STATE_EXISTS));
@@ -91,16 +91,11 @@ class EvictedPeersIT {
             other.close();
             RaftNode.wipe(other.settings.directory());
             try (var anew = new TestManager(other.settings).start(StartMode.JOIN)) {
-                add(sole, anew);
+                sole.add(anew);
                 anew.awaitApplied(sole.node().status().position().applied());
                 assertThat(anew.snapshot()).isEqualTo(sole.snapshot());
             }
         }
-    }
-
-    private static void add(TestManager leader, TestManager joiner) {
-        leader.node()
-                .addMember(joiner.id(), joiner.settings.member().address(), TestManager.TIMEOUT);
     }
 
     private static TestManager eitherLeads(TestManager one, TestManager two) throws Exception {

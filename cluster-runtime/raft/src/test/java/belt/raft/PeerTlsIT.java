@@ -63,11 +63,6 @@ class PeerTlsIT {
                 plain.snapshots());
     }
 
-    private static void add(TestManager leader, TestManager joiner) {
-        leader.node()
-                .addMember(joiner.id(), joiner.settings.member().address(), TestManager.TIMEOUT);
-    }
-
     /// As one of another site: nothing listens at the address that the log has for it.
     private TestManager elsewhere(String name) {
         RaftSettings plain = TestManager.settings(cluster, directory.resolve(name));
@@ -93,7 +88,7 @@ class PeerTlsIT {
         try (var first = elsewhere("a").start(StartMode.NEW_CLUSTER);
                 var second = elsewhere("b").start(StartMode.JOIN)) {
             first.leading();
-            add(first, second);
+            first.add(second);
 
             // needs the vote of both
             assertThat(Samples.put(first.node(), "a")).isInstanceOf(TxResult.Committed.class);
@@ -109,13 +104,13 @@ class PeerTlsIT {
                 var second = manager("b", CertificateRole.MANAGER).start(StartMode.JOIN);
                 var worker = manager("w", CertificateRole.WORKER).start(StartMode.JOIN)) {
             first.leading();
-            add(first, second);
+            first.add(second);
             assertThat(Samples.put(first.node(), "a")).isInstanceOf(TxResult.Committed.class);
             second.awaitApplied(first.node().status().position().applied());
             assertThat(second.snapshot()).isEqualTo(first.snapshot());
 
             // the leader rejects a worker
-            assertThatThrownBy(() -> add(first, worker))
+            assertThatThrownBy(() -> first.add(worker))
                     .isInstanceOfSatisfying(
                             BeltException.Unreachable.class,
                             e -> assertThat(e.code()).isEqualTo(RaftProblem.MEMBER_UNREACHABLE));

@@ -25,9 +25,7 @@ class StaleConnectionsIT {
             TestManager far = group.create();
             try (var link = new FlakyLink(far.settings.member().bindPort())) {
                 far.start(StartMode.JOIN);
-                group.leader()
-                        .node()
-                        .addMember(far.id(), "127.0.0.1:" + link.port(), TestManager.TIMEOUT);
+                group.leader().add(far, "127.0.0.1:" + link.port());
                 await(group, far, true);
 
                 link.cut();
@@ -46,7 +44,7 @@ class StaleConnectionsIT {
             TestManager far = group.create();
             try (var link = new FlakyLink(far.settings.member().bindPort())) {
                 far.start(StartMode.JOIN);
-                first.node().addMember(far.id(), "127.0.0.1:" + link.port(), TestManager.TIMEOUT);
+                first.add(far, "127.0.0.1:" + link.port());
                 link.cut();
                 first.node().propose(Samples.create("ahead")); // so it gives the other no vote
                 first.awaitEvent("lost");

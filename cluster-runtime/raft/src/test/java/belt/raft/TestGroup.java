@@ -54,8 +54,7 @@ public final class TestGroup implements AutoCloseable {
     }
 
     void add(TestManager joiner) throws InterruptedException {
-        leader().node()
-                .addMember(joiner.id(), joiner.settings.member().address(), TestManager.TIMEOUT);
+        leader().add(joiner);
     }
 
     public TestManager get(int index) {

@@ -1,6 +1,7 @@
 package belt.raft;
 
 import belt.core.BeltException;
+import belt.core.Deadline;
 import belt.core.RandomId;
 import belt.core.testkit.Ports;
 import belt.model.ClusterId;
@@ -14,6 +15,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.apache.ratis.protocol.exceptions.ReconfigurationTimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /// A manager in this process, with the events that it received.
@@ -110,6 +112,27 @@ public final class TestManager implements RaftListener, AutoCloseable {
             throw new UncheckedIOException(e);
         }
         return out.toByteArray();
+    }
+
+    /// Asks again after a timeout, as a joining beltd does. Ratis counts a new member as silent for one election timeout
+    /// already, so a leader with stretched timeouts can give up before the first answer.
+    void add(TestManager joiner, String address) {
+        Deadline deadline = Deadline.in(TIMEOUT);
+        while (true) {
+            try {
+                node().addMember(joiner.id(), address, TIMEOUT);
+                return;
+            } catch (BeltException.OperationFailed e) {
+                if (!(e.getCause() instanceof ReconfigurationTimeoutException)
+                        || deadline.passed()) {
+                    throw e;
+                }
+            }
+        }
+    }
+
+    void add(TestManager joiner) {
+        add(joiner, joiner.settings.member().address());
     }
 
     @Override

@@ -6,7 +6,7 @@ import java.time.Duration;
 /// changes it, all may read it.
 public final class Slowness {
     /// After failed elections.
-    public static final int MAX = 16;
+    static final int MAX = 16;
 
     /// After delays alone.
     static final int MAX_FOR_DELAYS = 8;
