@@ -32,13 +32,17 @@ public record PortProbe(String host, int port) {
         return answer;
     }
 
-    /// A server with another protocol, such as PostgreSQL, closes the connection on an HTTP request. Unlike a forwarder
-    /// without a target, it waits for a client that sends nothing.
+    /// A server with another protocol, such as PostgreSQL, closes the connection on an HTTP request. Unlike the mesh
+    /// without a task, it waits for a client that sends nothing.
     private Answer ask() {
+        String request = "GET / HTTP/1.1\r\nHost: " + place() + "\r\nConnection: close\r\n\r\n";
         try {
-            Answer answer =
-                    ask("GET / HTTP/1.1\r\nHost: " + place() + "\r\nConnection: close\r\n\r\n");
-            return answer.answers() ? answer : ask("");
+            Answer answer = ask(request);
+            if (answer.answers() || !ask("").answers()) {
+                return answer;
+            }
+            // It may also be a web server that has started just now.
+            return new Answer(true, ask(request).http(), "");
         } catch (IOException e) {
             return new Answer(false, false, String.valueOf(e.getMessage()));
         }

@@ -9,6 +9,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.time.Duration;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 
 class PortProbeTest {
@@ -18,10 +19,17 @@ class PortProbeTest {
 
     @Test
     void aWebServerSpeaksHttp() throws Exception {
+        assertThat(probe(PortProbeTest::respond)).isEqualTo(new Answer(true, true, ""));
+    }
+
+    @Test
+    void aWebServerThatStartsDuringTheProbeSpeaksHttp() throws Exception {
+        var started = new AtomicBoolean();
         Answer answer =
                 probe(client -> {
-                    client.getOutputStream().write("HTTP/1.1 204 \r\n\r\n".getBytes(US_ASCII));
-                    client.getInputStream().readAllBytes();
+                    if (started.getAndSet(true) && client.getInputStream().read() >= 0) {
+                        respond(client);
+                    }
                 });
 
         assertThat(answer).isEqualTo(new Answer(true, true, ""));
@@ -39,6 +47,11 @@ class PortProbeTest {
         assertThat(probe(_ -> {}))
                 .isEqualTo(
                         new Answer(false, false, "the connection was closed without a response"));
+    }
+
+    private static void respond(Socket client) throws IOException {
+        client.getOutputStream().write("HTTP/1.1 204 \r\n\r\n".getBytes(US_ASCII));
+        client.getInputStream().readAllBytes();
     }
 
     private static Answer probe(Server server) throws Exception {
