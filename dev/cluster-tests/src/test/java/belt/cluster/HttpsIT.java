@@ -271,7 +271,9 @@ class HttpsIT extends SharedCluster {
         sh.await(
                 ASK + "ask node1 -H 'X-Forwarded-For: 192.0.2.1' https://shop.test/",
                 "two:80 / 192.0.2.1 https");
-        sh.await("belt logs --tail 5 belt-proxy | grep -o -m1 192.0.2.1", "192.0.2.1");
+        // The replaced proxy process writes many lines when it ends, which can be after the
+        // request.
+        sh.await("belt logs belt-proxy | grep -oF 192.0.2.1 | sort -u", "192.0.2.1");
     }
 
     private void drainingTheOnlyProxyNodeLosesNoRequest() throws Exception {
