@@ -37,6 +37,9 @@ class ProxiedLaptopIT {
               password: {file: password}
             """;
 
+    /// An address query, except the one with which a node regularly tests its name server.
+    private static final String LOOKUP = "query\\[A+] (?!belt-\\p{XDigit}{8}\\.test )";
+
     @TempDir private Path folder;
 
     @SuppressWarnings("NullAway.Init") // started by the test
@@ -78,7 +81,7 @@ class ProxiedLaptopIT {
                 sh.ok(command);
                 softly.assertThat(sh.ok("cat \"$BED_LOGS/stub.log\"").substring(start))
                         .as(command)
-                        .doesNotContain("query[A");
+                        .doesNotContainPattern(LOOKUP);
             }
             sh.ok("belt compose -f app/compose.yaml up -d --wait");
             assertThat(
