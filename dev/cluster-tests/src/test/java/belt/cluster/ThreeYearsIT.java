@@ -139,7 +139,8 @@ class ThreeYearsIT extends SharedCluster {
         await(NODES, Pattern.quote(nodes));
         await(CURL, Pattern.quote(page));
         ok("cd \"$(<ci-folder)\"; belt service update -y -d --label-add day=" + day + " shop_web");
-        await("belt volume ls -o json", ".*\"state\": ?\"ok\".*");
+        // A current backup has this state because the repository is on the node's disk.
+        await("belt volume ls -o json", ".*\"state\": ?\"local\".*");
     }
 
     private String ok(String script) {
