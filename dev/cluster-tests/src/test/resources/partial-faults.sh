@@ -8,9 +8,12 @@ pid_of() {
 
 # remount DIRECTORY ro|rw
 remount() {
-    # A mount with files that are open for writing cannot become read-only; a new one has none.
-    [ "$2" = rw ] || mount --rbind "$1" "$1"
-    mount -o "remount,bind,$2" "$1"
+    # A mount with files that are open for writing cannot become read-only. A new one has none, unless a program is quicker.
+    for _ in 1 2 3 4 5; do
+        [ "$2" = rw ] || mount --rbind "$1" "$1"
+        ! mount -o "remount,bind,$2" "$1" || return 0
+    done
+    return 1
 }
 
 # cover DIRECTORY OPTIONS
