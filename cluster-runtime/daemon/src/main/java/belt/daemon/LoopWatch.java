@@ -6,6 +6,9 @@ import belt.core.Loop;
 import belt.daemon.membership.ClusterNode;
 import belt.daemon.membership.ManagerRole;
 import belt.model.NodeCondition.Kind;
+import belt.raft.RaftProblem;
+import java.io.IOException;
+import java.nio.channels.SocketChannel;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -22,7 +25,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Reports the loops of a daemon that make no progress, and a stalled Raft log, as conditions of its node. A leader whose
-/// control loop hangs gives up leadership, and restarts if the loop still hangs much later.
+/// control loop hangs gives up leadership, and restarts if the loop still hangs much later. A manager without file descriptors
+/// restarts too.
 ///
 /// Its monitor guards the state.
 public final class LoopWatch implements AutoCloseable {
@@ -32,6 +36,8 @@ public final class LoopWatch implements AutoCloseable {
     /// A control loop cannot be stopped while it hangs, and the manager cannot lead again before it has stopped.
     private static final Duration RESTART_AFTER = Duration.ofMinutes(2);
 
+    private static final Duration DESCRIPTOR_WAIT = Duration.ofSeconds(15);
+
     private final ClusterNode node;
     private final NodeConditions conditions;
     private final Supplier<List<Loop>> own;
@@ -39,6 +45,7 @@ public final class LoopWatch implements AutoCloseable {
     private final CountDownLatch closed = new CountDownLatch(1);
     private volatile Supplier<Optional<String>> deaths = Optional::empty;
     private Map<String, String> reported = Map.of();
+    private Duration withoutDescriptors = Duration.ZERO;
 
     /// @param own the loops that run whatever the node's role
     LoopWatch(
@@ -77,6 +84,9 @@ public final class LoopWatch implements AutoCloseable {
     /// @return the names of the loops that make no progress
     public synchronized Set<String> check(Duration interval) {
         Optional<ManagerRole> manager = node.manager();
+        if (manager.isPresent()) {
+            checkDescriptors(manager.get(), interval);
+        }
         UnaryOperator<Duration> stretch =
                 usual -> manager.map(role -> role.raft().stretch(usual)).orElse(usual);
         var stalls = new HashMap<String, String>();
@@ -109,6 +119,29 @@ public final class LoopWatch implements AutoCloseable {
         }
         report(stalls, manager.flatMap(role -> role.raft().findStall()));
         return stalls.keySet();
+    }
+
+    /// Without descriptors, a leader sends heartbeats but accepts no forwarded change, and a follower cannot store a vote.
+    /// Stepping down could therefore leave no leader. A restart frees them, but with autolock it would need an operator.
+    private void checkDescriptors(ManagerRole manager, Duration interval) {
+        try (SocketChannel _ = SocketChannel.open()) {
+            withoutDescriptors = Duration.ZERO;
+        } catch (IOException e) {
+            withoutDescriptors = withoutDescriptors.plus(interval);
+            if (withoutDescriptors.compareTo(DESCRIPTOR_WAIT) >= 0 && !hasAutolock(manager)) {
+                fatal.accept(
+                        new BeltException.OperationFailed(
+                                RaftProblem.STOPPED,
+                                "this manager cannot open a socket: " + e.getMessage()));
+            }
+        }
+    }
+
+    private static boolean hasAutolock(ManagerRole manager) {
+        return manager.store()
+                .read(view -> Optional.ofNullable(view.cluster()))
+                .filter(cluster -> cluster.spec().autoLockManagers())
+                .isPresent();
     }
 
     /// Logs last, because that may need a disk that hangs.

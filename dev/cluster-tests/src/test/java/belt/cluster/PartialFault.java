@@ -18,6 +18,10 @@ record PartialFault(String name, String inject, String repair, String kinds, boo
                     "nft delete table inet fault",
                     "connections");
 
+    /// A worker reports it; a manager restarts.
+    static final PartialFault NO_DESCRIPTORS =
+            descriptors("beltd", "connections|storage|engine|network-state");
+
     static final List<PartialFault> ALL =
             List.of(
                     frozen("containerd", "engine"),
@@ -57,7 +61,7 @@ record PartialFault(String name, String inject, String repair, String kinds, boo
                             "nft delete table inet fault",
                             "connections",
                             true), // until they notice, others send requests there
-                    descriptors("beltd", "connections|storage|engine|network-state"),
+                    NO_DESCRIPTORS,
                     descriptors("dockerd", "engine|task-start"),
                     new PartialFault(
                             "process limit",

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// One node of four fails halfway while requests and deployments go on. The seed orders the faults and gives each a role; any three
-/// consecutive seeds try every fault in every role. `-Dbelt.faults=REGEX` selects by fault and role, as in `runc hangs on the leader`.
+/// consecutive seeds try every fault in its roles. `-Dbelt.faults=REGEX` selects by fault and role, as in `runc hangs on the leader`.
 @Tag("full")
 class PartialFaultsIT extends SharedCluster {
     private static final int SEED = Integer.getInteger("belt.seed", 1);
@@ -87,31 +87,24 @@ class PartialFaultsIT extends SharedCluster {
         Collections.shuffle(draws, new Random(SEED));
         System.out.println("-Dbelt.seed=" + SEED);
         return draws.stream()
-                .map(i ->
-                        Arguments.of(
-                                PartialFault.ALL.get(i),
-                                ROLES.get(Math.floorMod(i + SEED, ROLES.size()))))
+                .map(i -> Arguments.of(PartialFault.ALL.get(i), roleFor(i)))
                 .filter(each ->
                         "%s on the %s"
                                 .formatted(each.get())
                                 .matches(System.getProperty("belt.faults", ".*")));
     }
 
+    private static String roleFor(int fault) {
+        return PartialFault.ALL.get(fault).equals(PartialFault.NO_DESCRIPTORS)
+                ? "worker"
+                : ROLES.get(Math.floorMod(fault + SEED, ROLES.size()));
+    }
+
     @ParameterizedTest(name = "{0} on the {1}")
     @MethodSource("faults")
     void aNodeThatCannotWorkIsNamedAndAvoidedAndReturns(PartialFault fault, String role)
             throws Exception {
-        String status =
-                switch (role) {
-                    case "leader" -> "Leader";
-                    case "follower" -> "Reachable";
-                    default -> "";
-                };
-        String node =
-                sh.ok(
-                        "docker node ls --format '{{.Hostname}} {{.ManagerStatus}}' | sed -n 's/ "
-                                + status
-                                + "$//p' | tail -n 1");
+        String node = nodeIn(role);
         List<String> others = Terminal.NODES.stream().filter(each -> !each.equals(node)).toList();
         String manager = others.getFirst();
         String service = "trial" + ++trials;
@@ -180,6 +173,48 @@ class PartialFaultsIT extends SharedCluster {
             sh.ok("docker service scale -d web=4");
             sh.awaitReplicas("web", 4);
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"leader", "leader follower"})
+    void managersWithoutDescriptorsRestartAndAcceptChanges(String roles) throws Exception {
+        List<String> nodes = Stream.of(roles.split(" ")).map(this::nodeIn).toList();
+        String worker = nodeIn("worker");
+
+        var client = new SteadyClient(List.of(address(worker)), 8080);
+        try (client) {
+            nodes.forEach(node -> inside(node, PartialFault.NO_DESCRIPTORS.inject()));
+            for (String node : nodes) {
+                within(
+                        SERVICES,
+                        "a restart of " + node,
+                        "belt ssh %s -- cat /var/log/belt/beltd.log | grep 'cannot open a socket'; belt ssh %1$s -- 'prlimit --pid $(cat /run/belt/beltd.pid) --nofile --noheadings -o SOFT'"
+                                .formatted(node),
+                        out -> out.contains("Too many open files") && !out.matches("(?s).*\\s3"));
+                within(
+                        SERVICES,
+                        "a change through " + node,
+                        "timeout 8 docker -H tcp://$%s:2376 node update --label-add trial=%d %s"
+                                .formatted(node, ++trials, worker),
+                        worker::equals);
+            }
+            sh.awaitNodes();
+        }
+        assertThat(client.answers()).containsOnlyKeys(SteadyClient.OK);
+        sh.awaitReplicas("web", 4);
+    }
+
+    private String nodeIn(String role) {
+        String status =
+                switch (role) {
+                    case "leader" -> "Leader";
+                    case "follower" -> "Reachable";
+                    default -> "";
+                };
+        return sh.ok(
+                "docker node ls --format '{{.Hostname}} {{.ManagerStatus}}' | sed -n 's/ "
+                        + status
+                        + "$//p' | tail -n 1");
     }
 
     private void checkWhileFaulty(PartialFault fault, String node, String manager, String service)
