@@ -138,8 +138,8 @@ class QuickstartIT extends SharedCluster {
         String leader = leader();
         Set<String> tasks = runningTasks();
         killBeltd(leader);
-        // Its beltd restarts at once, and may win the election.
-        Operator.eventually("a manager leads again", () -> !leader().isEmpty());
+        Operator.eventually(
+                "another manager leads", () -> !leader().isEmpty() && !leader().equals(leader));
         Operator.eventually("a write is accepted", () -> labelled("worker1"));
         assertThat(runningTasks()).isEqualTo(tasks);
     }
